@@ -1,10 +1,8 @@
 /**
- * Each changed file that a play uses starts out as "not compared". It leaves that list only if the comparison of tasks *covers* it,
- * which means that all its effects would show as differences. A template that a compared task renders is covered. `ansible.cfg`
- * and the code of a plugin never are.
- *
- * A *step* is one place in a play, such as a task or the start of a role. A *call* is what a task does on one host. A
- * *gap* is a role or file that could not be read.
+ * Decides which changed files the review need not list as "not compared". Each changed file that a play uses starts out
+ * in that list. It leaves the list only if the comparison of tasks *covers* it, which means that all its effects would
+ * show as differences. A template that a compared task renders is covered. `ansible.cfg` and the code of a plugin never
+ * are.
  */
 import type { Call } from '../../analysis/catalog/model.js';
 import { isOurs } from '../../analysis/catalog/unknown.js';
@@ -46,9 +44,7 @@ export function withoutCovered(
 
 /** What the compared tasks of both sides use. All paths are real paths. */
 interface Uses {
-  /**
-   * The files that a call writes or reads, those that a step loads or names without a template, and the roles that run.
-   */
+  /** The files that the tasks render, copy, read, load or name literally, and the folders of the roles that run. */
   readonly traced: Set<string>;
   /**
    * The roles with a task that may use any file, because a name is not known. Undefined stands for the files outside
@@ -84,6 +80,10 @@ function isPluginCode(name: string): boolean {
   );
 }
 
+/**
+ * Collects the uses from the *steps* of each side, which are the places in its plays, such as a task or the start of a
+ * role, and from the *calls*, which are what a task does on one host.
+ */
 function listUses({ reached, playbooks, catalogs, differences }: CatalogDiff): Uses {
   const uses: Uses = {
     traced: new Set(),
@@ -97,31 +97,32 @@ function listUses({ reached, playbooks, catalogs, differences }: CatalogDiff): U
       files: { system },
       gaps,
     } = catalogs[key].plays.project;
-    const add = (into: Set<string>, paths: Iterable<string>): void => {
+    const addRealPaths = (into: Set<string>, paths: Iterable<string>): void => {
       for (const path of paths) into.add(system.realPath(resolve(root, path)));
     };
-    // The roles and playbooks of this tool's own collection are never read, which is no loss.
-    add(
+    // A `gap` is a role or file that could not be read. Those of this tool's own collection (`isOurs`) are never read,
+    // which is no loss.
+    addRealPaths(
       uses.broken,
       gaps.flatMap(({ name, span }) => (isOurs(name) ? [] : span.source.path)),
     );
     for (const { step, missed } of playbooks.flatMap(({ stops }) => stops[key])) {
-      // `missed` is set at a gap. Any gap but a missing role may use any file, and so may an `include_vars` that was not
-      // read.
-      const isOpen = missed
+      // `missed` is set if the step leads to a role or file that could not be read. That may use any file, unless it is
+      // a missing role. So may an `include_vars` whose file was not read.
+      const mayUseAnyFile = missed
         ? missed.gap.kind !== 'missing-role'
         : step.task?.action === 'include_vars' &&
           step.run.state.unread.some((write) => write.step === step);
-      if (isOpen) uses.openRoles.add(step.use?.role.path).add(undefined);
-      if (step.kind === 'role' && step.use) add(uses.traced, [step.use.role.path]);
-      add(uses.traced, listLoadedBy(step));
+      if (mayUseAnyFile) uses.openRoles.add(step.use?.role.path).add(undefined);
+      if (step.kind === 'role' && step.use) addRealPaths(uses.traced, [step.use.role.path]);
+      addRealPaths(uses.traced, listLoadedBy(step));
     }
     for (const [step, byHost] of reached[key]) {
       const calls = new Set([...byHost.values()].flat());
-      // A task that all hosts skip still covers the template that it names. `listReads` gives the names of the variables
-      // that the task reads, and its files, each of which has the prefix that `wordOfPath` adds.
+      // A task that all hosts skip still covers the template that it names. `listReads` mixes the names of variables
+      // with files, which it writes as `file /path`, so this keeps the files and cuts off their prefix.
       if (calls.size === 0 && writesFiles(step))
-        add(
+        addRealPaths(
           uses.traced,
           listReads(step)
             .flat()
@@ -129,7 +130,7 @@ function listUses({ reached, playbooks, catalogs, differences }: CatalogDiff): U
               word.startsWith(wordOfPath('/')) ? word.slice(wordOfPath('').length) : [],
             ),
         );
-      addCalls(uses, [...calls], add);
+      addCalls(uses, [...calls], addRealPaths);
     }
   }
   return uses;
@@ -145,15 +146,16 @@ function listUnparsedRoles({ calls }: Difference): readonly (string | undefined)
 function addCalls(
   uses: Uses,
   calls: readonly Call[],
-  add: (into: Set<string>, paths: Iterable<string>) => void,
+  addRealPaths: (into: Set<string>, paths: Iterable<string>) => void,
 ): void {
   const writes = calls.flatMap(({ files }) => files);
-  for (const used of new Set(writes.map((write) => write.used))) add(uses.traced, used);
+  for (const used of new Set(writes.map((write) => write.used))) addRealPaths(uses.traced, used);
   // A template whose source is not known may be any file.
   if (writes.some(({ content, source }) => content.kind === 'not rendered' && source === undefined))
     uses.openRoles.add(calls[0]?.step.use?.role.path).add(undefined);
   const read = listInputs(calls.map(inputsOfArguments)).flatMap(({ kind, name }) =>
     kind === 'file' ? name : [],
   );
-  for (const paths of new Set([read, ...calls.map(({ used }) => used)])) add(uses.traced, paths);
+  for (const paths of new Set([read, ...calls.map(({ used }) => used)]))
+    addRealPaths(uses.traced, paths);
 }

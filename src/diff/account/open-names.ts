@@ -1,6 +1,11 @@
 /**
- * Finds the tasks that read a file whose name only the inventory knows, as in `src: "{{ site_cert }}"`. Such a name is *open*.
- * If the inventory cannot be read, a changed file that nothing else uses may be that file, and the review says so.
+ * Explains a changed file that nothing is known to use, if the inventory cannot be read. A task may still read the
+ * file, under a name that only the inventory knows:
+ *
+ *     - copy: {src: "{{ site_cert }}", dest: /etc/ssl/site.pem}
+ *
+ * If the project itself gives `site_cert` no value, the name is *open*, and the review says that it may mean the
+ * changed file.
  */
 import { basename } from 'node:path';
 import { callOf } from '../../analysis/catalog/keywords.js';
@@ -24,6 +29,7 @@ import type { FileReason } from '../model/reasons.js';
 
 /** The name of a file that starts with a variable. */
 interface OpenName {
+  /** Such as `{{ site_cert }}`. */
   readonly written: string;
   readonly variable: string;
   readonly span: Span;
@@ -31,8 +37,12 @@ interface OpenName {
 
 /** Says which task may read a file. Undefined if none does, or if the file plainly serves something else. */
 export function explainOpenName(project: Project, path: string): FileReason | undefined {
-  if (servesOthers.test(relativePath(project.root, path)) || ofProjectTools.test(basename(path)))
+  if (
+    pathOutsideAnsible.test(relativePath(project.root, path)) ||
+    nameOutsideAnsible.test(basename(path))
+  )
     return undefined;
+  // `other` is any folder without a meaning to Ansible, unlike `tasks/` or `group_vars/`.
   if (!liesIn(project, path, 'other')) return undefined;
   const name = listOpenNames(project).find(({ written }) =>
     mayNamePath(written, path, (folder) => folder),
@@ -41,9 +51,10 @@ export function explainOpenName(project: Project, path: string): FileReason | un
 }
 
 /** What lies outside the project, is hidden, or belongs to its documentation or tests. */
-const servesOthers = /^(?:\.|(?:docs?|tests?|molecule|terraform)\/)/;
+const pathOutsideAnsible = /^(?:\.|(?:docs?|tests?|molecule|terraform)\/)/;
 
-const ofProjectTools =
+/** The names of documents and of the files of other tools, such as `README`, `Makefile` or `main.tf`. */
+const nameOutsideAnsible =
   /^(?:README|LICEN[CS]E|COPYING|CHANGELOG|CODEOWNERS|(?:Make|Vagrant|Jenkins|Pip|Gem)file|requirements|pyproject|renovate)|\.(?:md|rst|adoc|tf|lock)$/;
 
 const listOpenNames = oncePerObject((project: Project): readonly OpenName[] => {
@@ -61,7 +72,10 @@ const listOpenNames = oncePerObject((project: Project): readonly OpenName[] => {
   return names.filter(({ variable }) => isLeftToInventory(project, variable));
 });
 
-/** Captures the variable that a path starts with, perhaps below a folder that Ansible knows. */
+/**
+ * Matches a path that starts with a variable. In `{{ playbook_dir }}/{{ site }}/key.pem`, it captures
+ * `{{ site }}/key.pem` and `site`.
+ */
 const leadingVariable = /^(?:\{\{ *(?:playbook|inventory)_dir *\}\}\/)?(\{\{ *(\w+).*)/s;
 
 /**
@@ -83,7 +97,7 @@ function listInTask(task: Task): readonly OpenName[] {
   return [...names, ...listInLookups(task.node)].flatMap((name) => {
     const loop = findLoop(task)?.value;
     if (loop === undefined || !listLoopVariables(task).includes(name.variable)) return name;
-    return listAliased([loop]).map((variable) => ({ ...name, variable }));
+    return listSoleVariables([loop]).map((variable) => ({ ...name, variable }));
   });
 }
 
@@ -99,16 +113,21 @@ function listInLookups(span: Span): readonly OpenName[] {
   }));
 }
 
-/** The variables whose values some nodes take whole, as `"{{ certs | default([]) }}"` does. */
-function listAliased(nodes: readonly Node[]): readonly string[] {
+/**
+ * The variable that each string starts with, if the string is one `{{ … }}`: `certs` for `"{{ certs | default([]) }}"`.
+ */
+function listSoleVariables(nodes: readonly Node[]): readonly string[] {
   return stringsIn(nodes).flatMap(
     (text) => /^\{\{ *(\w+)\b(?!\()[^{}]*\}\}$/.exec(text)?.[1] ?? [],
   );
 }
 
-/** Whether the project gives a variable no value, an empty one, or that of another such variable. */
+/**
+ * Whether only the inventory can give a variable a real value. That holds if each definition in the project is empty,
+ * is computed, or only passes on another variable that is left to the inventory.
+ */
 function isLeftToInventory(project: Project, name: string, seen = new Set<string>()): boolean {
-  // A loop's item and Ansible's own variables are not left to it. `seen` ends a cycle of aliases.
+  // A loop's item and Ansible's own variables do not come from the inventory. `seen` ends a cycle of variables.
   if (name === 'item' || !isUsersName(name) || !addIfNew(seen, name)) return false;
   return findDefinitions(project, name).definitions.every(({ value, isComputed }) => {
     if (value === undefined || isComputed) return isComputed === true;
@@ -116,7 +135,7 @@ function isLeftToInventory(project: Project, name: string, seen = new Set<string
     return (
       isEmpty ||
       (value.kind === 'string' &&
-        listAliased([value]).some((other) => isLeftToInventory(project, other, seen)))
+        listSoleVariables([value]).some((other) => isLeftToInventory(project, other, seen)))
     );
   });
 }

@@ -1,4 +1,7 @@
-/** Finds the plays that gain or lose hosts, also because they were added or removed. */
+/**
+ * Finds the plays that gain or lose hosts. If `web3` is added to the group `web`, it has *joined* each play with
+ * `hosts: web`. All hosts of an added play have joined it, and those of a removed play have *left* it.
+ */
 import { listHostsOfPlay } from '../../analysis/traces/open-plays.js';
 import { describePlay, type Play } from '../../analysis/playbooks/model.js';
 import type { Verdict } from '../../analysis/playbooks/value.js';
@@ -25,10 +28,10 @@ export function comparePlayHosts(sides: Both<PlaySide>): readonly Change[] {
     ...removed.map(({ host }) => ({ old: host.name, new: undefined })),
   ];
   const listsLocalhost = hosts.some((host) => (host.new ?? host.old) === 'localhost');
-  const listReached = openReachedHosts(sides, hosts);
-  // A play with a `service` is generated from a typed inventory, and is compared with that.
+  const listCandidateHosts = createCandidateLister(sides, hosts);
+  // A play with a `service` is generated from a typed inventory (this tool's own format), and is compared with that.
   const changes = pairPlays(sides, (play) => play.service === undefined).flatMap((plays) => {
-    const states = listReached(plays).map((host) => ({
+    const states = listCandidateHosts(plays).map((host) => ({
       name: host.new ?? host.old ?? '',
       isOnBothSides: host.old !== undefined && host.new !== undefined,
       ...mapBoth(plays, (play, key): Verdict => {
@@ -43,21 +46,7 @@ export function comparePlayHosts(sides: Both<PlaySide>): readonly Change[] {
         isOnBothSides: true,
         ...mapBoth(plays, (play): Verdict => (play && targetsLocalhost(play) ? 'yes' : 'no')),
       });
-    return (['joined', 'left'] as const).flatMap((action) =>
-      [false, true].flatMap((isUncertain) => {
-        // A certain change goes from `no` to `yes` or back. An uncertain one starts or ends at `may`.
-        const rankChange = (action === 'joined' ? 1 : -1) * (isUncertain ? 1 : 2);
-        // A play such as `hosts: "{{ target }}"` may run on any host. That is no news for an added or removed host, so
-        // an uncertain change counts only for a host that both sides have.
-        const moved = states.filter(
-          (state) =>
-            ranks[state.new] - ranks[state.old] === rankChange &&
-            (state.isOnBothSides || !isUncertain),
-        );
-        const names = namesOf(moved);
-        return names.length === 0 ? [] : { ...describe(plays), action, hosts: names, isUncertain };
-      }),
-    );
+    return listJoinedAndLeft(plays, states);
   });
   // A play that is imported with different `vars` is there several times.
   const keyOf = ({ name, action, isUncertain, hosts: names }: Change): string =>
@@ -65,8 +54,39 @@ export function comparePlayHosts(sides: Both<PlaySide>): readonly Change[] {
   return lastOfEach(changes, keyOf);
 }
 
+/** Whether one play runs on a host, on each side. */
+interface HostState extends Both<Verdict> {
+  readonly name: string;
+  /** False for a host that the change adds to the inventory, or removes from it. */
+  readonly isOnBothSides: boolean;
+}
+
+/** Up to four changes of one play: the hosts that have joined it or left it, each for certain or only perhaps. */
+function listJoinedAndLeft(
+  plays: Both<Play | undefined>,
+  states: readonly HostState[],
+): readonly Change[] {
+  return (['joined', 'left'] as const).flatMap((action) =>
+    [false, true].flatMap((isUncertain) => {
+      // A certain change goes from `no` to `yes` or back. An uncertain one starts or ends at `may`.
+      const rankChange = (action === 'joined' ? 1 : -1) * (isUncertain ? 1 : 2);
+      // A play such as `hosts: "{{ target }}"` may run on any host. That is no news for an added or removed host, so
+      // an uncertain change counts only for a host that both sides have.
+      const moved = states.filter(
+        (state) =>
+          ranks[state.new] - ranks[state.old] === rankChange &&
+          (state.isOnBothSides || !isUncertain),
+      );
+      const names = namesOf(moved);
+      return names.length === 0
+        ? []
+        : { ...createPlayChange(plays), action, hosts: names, isUncertain };
+    }),
+  );
+}
+
 /** Returns a function that gives those of the `hosts` to which a play may apply on either side, in their order. */
-function openReachedHosts(
+function createCandidateLister(
   sides: Both<PlaySide>,
   hosts: readonly Both<string | undefined>[],
 ): (plays: Both<Play | undefined>) => readonly Both<string | undefined>[] {
@@ -86,7 +106,7 @@ function openReachedHosts(
   };
 }
 
-function describe(plays: Both<Play | undefined>): Change {
+function createPlayChange(plays: Both<Play | undefined>): Change {
   const aspects = mapBoth(plays, (play) => play && { span: spanOf(play.node) });
   return createChange('play', describePlay(latestOf(plays)), [], aspects);
 }

@@ -1,7 +1,7 @@
 /**
- * Finds the edits of tags that decide whether a task runs, because the settings select or skip tags. The calls
- * themselves are compared whatever their tags are. With `skip = slow` under `[tags]`, a task that gains `tags: slow`
- * stops running.
+ * Finds the files in which an edit of tags decides whether a task runs. With `skip = slow` under `[tags]` in
+ * `ansible.cfg`, a task that gains `tags: slow` stops running. The comparison of tasks misses that, since it compares
+ * each task whatever its tags are. The review therefore lists these files as not compared.
  */
 import { describeSelection, readTagFlags } from '../../analysis/catalog/configured-tags.js';
 import type { Step } from '../../analysis/traces/steps.js';
@@ -23,15 +23,18 @@ export function listRetaggedFiles(
 ): readonly UncomparedFile[] {
   const flags = readTagFlags(sides.new.files.config());
   if (flags.skipTags.length === 0 && flags.tags.join() === 'all') return [];
-  const steps = pairSteps(sides, compared)
+  // A *step* is a task at one place in a play. `describeSelection` says whether the settings select or skip it.
+  const retaggedSteps = pairSteps(sides, compared)
     .filter((pair) => !pair.new.isHandler)
     .filter((pair) => describeSelection(flags, pair.old) !== describeSelection(flags, pair.new))
     .map((pair) => pair.new);
-  const edited = new Set(edits.files.map(({ paths }) => paths.new));
-  // A task inherits tags from its blocks, imports, role entry and play.
+  const editedPaths = new Set(edits.files.map(({ paths }) => paths.new));
+  // A task inherits tags from its blocks, imports, role entry and play (`scope.keywords`). The file to list is the
+  // first edited one among its own and theirs, or else its own.
   const findFile = ({ node, scope }: Step): string =>
-    ([node, ...scope.keywords].find(({ source }) => edited.has(source.path)) ?? node).source.name;
-  return Array.from(groupedBy(steps, findFile), ([file, ofFile]) => ({
+    ([node, ...scope.keywords].find(({ source }) => editedPaths.has(source.path)) ?? node).source
+      .name;
+  return Array.from(groupedBy(retaggedSteps, findFile), ([file, ofFile]) => ({
     file,
     action: 'changed',
     kind: 'tasks',
@@ -40,10 +43,7 @@ export function listRetaggedFiles(
   }));
 }
 
-/**
- * Pairs the old and the new step of the tasks and includes that differ at most in their names, tags or spelling. A
- * *step* is one place of a task in a play.
- */
+/** Pairs the old and the new step of the tasks and includes that differ at most in their names, tags or spelling. */
 function pairSteps(
   sides: Both<PlaySide>,
   { playbooks, rewritten }: CatalogDiff,
@@ -59,6 +59,6 @@ function pairSteps(
       (step, key) => `${sides[key].identify(step.node.source.path)} ${keyOfTask(step)}`,
     ).flat();
   });
-  // `rewritten` has the tasks that are written differently, but make equal calls.
+  // `rewritten` has the tasks that are written differently, but do the same.
   return [...alike, ...[...rewritten.values()].map((calls) => mapBoth(calls, ({ step }) => step))];
 }

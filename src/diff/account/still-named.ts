@@ -15,26 +15,27 @@ import type { PlaySide } from '../plays/play-side.js';
 import { splitBy } from '../model/lists.js';
 import { textAt } from '../../base/source/source.js';
 
-/** A name in a play or task, and the files that it can lead to. */
+/**
+ * The name of a file as a play or task writes it, such as `old.yml` or `{{ os }}.yml`, and the files that it can mean.
+ */
 interface Naming {
-  /** The same on both sides. */
+  /** Identifies the name on both sides, by where and how it is written. */
   readonly key: string;
   readonly paths: readonly string[];
-  /** True if it, or an alternative, leads to a file on every host. */
+  /** True if the name, or an alternative to it, leads to a file on every host. */
   readonly isFound: boolean;
 }
 
 /**
- * The files to which a name led on the old side, if the new side still has that name, and it is not sure to lead to a
- * file. These are real paths of the old side. Files that still exist may be among them, since a templated name is never
- * sure.
+ * Takes the names that both sides have, and that are not sure to lead to a file on the new side. Gives the real paths
+ * to which they led on the old side. Files that still exist may be among these, since a templated name is never sure.
  */
 export function listStillNamed(sides: Both<PlaySide>): ReadonlySet<string> {
-  const unfound = new Set(
+  const unfoundKeys = new Set(
     listNamings(sides.new).flatMap(({ key, isFound }) => (isFound ? [] : key)),
   );
   return new Set(
-    listNamings(sides.old).flatMap(({ key, paths }) => (unfound.has(key) ? paths : [])),
+    listNamings(sides.old).flatMap(({ key, paths }) => (unfoundKeys.has(key) ? paths : [])),
   );
 }
 
@@ -42,11 +43,13 @@ function listNamings({ root, plays }: PlaySide): readonly Naming[] {
   const { project } = plays();
   // The names of one entry, such as the alternatives in an item of `vars_files`, share their span.
   const byEntry = splitBy(listNamedFiles(project), ({ span }) => span);
-  const loaded = byEntry.flatMap((names) =>
-    names.map((named) => ({
-      key: [relativePath(root, named.span.source.path), named.how, named.text].join('\n'),
-      paths: named.paths,
-      isFound: (hasAlternatives(named) ? names : [named]).some(
+  const loaded = byEntry.flatMap((references) =>
+    references.map((reference) => ({
+      key: [relativePath(root, reference.span.source.path), reference.how, reference.text].join(
+        '\n',
+      ),
+      paths: reference.paths,
+      isFound: (hasAlternatives(reference) ? references : [reference]).some(
         (name) => !name.isTemplated && name.paths.length > 0,
       ),
     })),
@@ -63,6 +66,7 @@ function hasAlternatives({ how, span }: FileReference): boolean {
 function listRoleFileNames(project: Project, root: string): readonly Naming[] {
   const { files, plays } = project;
   const scopes = plays.flatMap((play) => contentsOf(project, play).scopes);
+  // `use` is the use of a role that a part of the play belongs to, and has the arguments of its `include_role`.
   return scopes.flatMap(({ use }) =>
     (['defaults', 'vars'] as const).flatMap((part): Naming | [] => {
       const name = textOf(nodeAt(use?.args, `${part}_from`));

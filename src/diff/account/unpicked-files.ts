@@ -1,9 +1,12 @@
 /**
- * Finds the changed files that no host gets, which are called *unpicked*. Either no task names such a file, or it only fits a computed
- * name: `keys/{{ item }}.pub` fits every key in that folder, but the evaluated tasks read only those of the users in their list.
+ * Finds the changed files that no host gets, which are called *unpicked*. Either no task names such a file, or it only
+ * fits a computed name that never leads to it:
  *
- * A *call* is what a task does on one host. A *namer* is a place in a file that may name the changed file. The *causes*
- * are the edits for which a task was evaluated.
+ *     - copy: {src: "keys/{{ item }}.pub", dest: /etc/keys/}
+ *       loop: [ann, bob]
+ *
+ * An edit of `keys/eve.pub` fits this `src`, but changes no host. The proof is in the *calls*: what each task does on
+ * each host, with its evaluated arguments.
  */
 import { isOpaque } from '../../analysis/catalog/compared-calls.js';
 import type { Call } from '../../analysis/catalog/model.js';
@@ -24,19 +27,19 @@ import { namesOf } from '../model/lists.js';
 import { areHostsKnown } from '../plays/play-side.js';
 
 /**
- * Splits the `uncovered` files, which no compared call is known to read, into those that no host picks and those that
- * remain uncompared.
+ * Splits the `uncovered` files, which no compared call is known to read, into the unpicked ones and those that remain
+ * uncompared. A file that already has a `reason` to be uncompared remains so.
  */
 export function splitUnpicked(
   uncovered: readonly UncomparedFile[],
   edits: Edits,
   compared: CatalogDiff,
 ): { readonly uncompared: readonly UncomparedFile[]; readonly unpicked: readonly EditedFile[] } {
-  const names = new Set(uncovered.flatMap(({ file, reason }) => (reason ? [] : file)));
-  const candidates = edits.files.filter(({ name }) => names.has(name));
+  const namesWithoutReason = new Set(uncovered.flatMap(({ file, reason }) => (reason ? [] : file)));
+  const candidates = edits.files.filter(({ name }) => namesWithoutReason.has(name));
   const unpicked = listUnpicked(candidates, edits, compared);
-  const dropped = new Set(namesOf(unpicked));
-  return { uncompared: uncovered.filter(({ file }) => !dropped.has(file)), unpicked };
+  const unpickedNames = new Set(namesOf(unpicked));
+  return { uncompared: uncovered.filter(({ file }) => !unpickedNames.has(file)), unpicked };
 }
 
 /**
@@ -50,13 +53,14 @@ function listUnpicked(
 ): readonly EditedFile[] {
   const { catalogs, leftOut, lookupReaders } = compared;
   const { plays } = catalogs.new;
-  // Nothing may be missing: no host beyond a limit, no task that only a lookup reaches, no unknown hosts, and no
-  // playbook that `--playbook` leaves out.
+  // `leftOut` and `lookupReaders` have the hosts whose tasks were not all evaluated, to save work. `isNamed` means that
+  // `--playbook` has chosen the playbooks.
   const isComplete =
     leftOut.size + lookupReaders.size === 0 && areHostsKnown(plays) && !plays.project.isNamed;
   return (isComplete ? candidates : []).filter((file) => {
     // Only the files that tasks copy or render can be unpicked.
     if (file.kind !== 'content') return false;
+    // `origins` lists the parts of the change. This selects the edit of this file, as a bit mask.
     const causes = origins.select(({ kind, name }) => kind.endsWith('file') && name === file.name);
     const visits = listVisits(compared, causes);
     if (visits.some((visit) => mayReadUnseen(visit, file))) return false;
@@ -68,7 +72,8 @@ function listUnpicked(
         liesIn(plays.project, file.paths.new, 'files', 'templates') &&
         visits.every(({ call }) => hasFoundSources(call))
       );
-    // Each computed name must have been evaluated, and always with a known result.
+    // A `namer` is a place with a computed name that fits the file. Each must have been evaluated, and always with a
+    // known result.
     return file.computedNamers.every((namer) => {
       const calls = visits.filter(({ call }) => evaluatesName(call, namer));
       return calls.length > 0 && calls.every(({ call }) => hasFoundSources(call));
@@ -76,25 +81,30 @@ function listUnpicked(
   });
 }
 
+/** A call, with the side (`key`) and the host that make it. */
 interface Visit {
   readonly key: SideKey;
   readonly host: string;
   readonly call: Call;
 }
 
-/** The calls that were evaluated because these causes reach them. */
-function listVisits({ reached, causes: ofSteps }: CatalogDiff, causes: Causes): readonly Visit[] {
+/** The calls of all tasks that the parts of the change in `causes` may affect. */
+function listVisits(
+  { reached, causes: causesByTask }: CatalogDiff,
+  causes: Causes,
+): readonly Visit[] {
   return sideKeys.flatMap((key) =>
     [...reached[key]]
-      .filter(([step]) => commonOf(ofSteps.get(step) ?? noCauses, causes) !== noCauses)
+      .filter(([step]) => commonOf(causesByTask.get(step) ?? noCauses, causes) !== noCauses)
       .flatMap(([, byHost]) => [...byHost])
       .flatMap(([host, calls]) => calls.map((call) => ({ key, host, call }))),
   );
 }
 
 /**
- * Whether a call may read the file in a part that was not evaluated. A missing role does not count: it is taken to read
- * only the files that a variable names. Neither does a template that is merely unreadable.
+ * Whether a call may read the file in a part that was not evaluated (`isOpaque`). Two such calls do not count: one that
+ * stands for a missing role, which is taken to read only the files that a variable names, and one whose templates are
+ * known but unreadable.
  */
 function mayReadUnseen({ key, host, call }: Visit, { paths }: EditedFile): boolean {
   const hasSources =

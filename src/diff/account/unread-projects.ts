@@ -1,6 +1,8 @@
 /**
- * A folder with an `ansible.cfg` counts as a project of its own, so the inventories around it do not get its playbooks.
- * If it has no inventory either, nothing compares them, and their edits must not pass for unused files.
+ * Explains a changed file that belongs to a nested project which nothing compares. Take `tools/ansible.cfg` and
+ * `tools/site.yml`, with no inventory in `tools/`. The `ansible.cfg` makes the folder a project of its own, so the
+ * inventories around it do not get its playbooks. An edit of `tools/site.yml` is then compared nowhere, and must not
+ * pass for the edit of an unused file.
  */
 import { dirname, join } from 'node:path';
 import { isPlaybook } from '../../analysis/file-users/may-be-reached.js';
@@ -15,7 +17,9 @@ import { isWithin } from '../../base/source/relative-path.js';
 import type { FileReason } from '../model/reasons.js';
 import { readText } from '../model/read-text.js';
 
-/** Undefined unless the file belongs to such a project. `listProjects` gives those of the compared inventories. */
+/**
+ * Undefined unless the file belongs to such a project. `listProjects` gives the projects of the compared inventories.
+ */
 export function explainUnreadProject(
   files: Files,
   path: string,
@@ -23,20 +27,28 @@ export function explainUnreadProject(
 ): FileReason | undefined {
   const { system } = files;
   const { kind, role, isTest } = classifyPath({ files }, path);
+  // Only playbooks count, and the files in a folder that Ansible knows, such as `tasks/`. `other` is any other folder.
   if (isTest || (kind === 'other' && !isPlaybook(files, path))) return undefined;
-  const home = pathAndParents(dirname(role ?? path)).find(
+  const projectFolder = pathAndParents(dirname(role ?? path)).find(
     (folder) => system.kindOf(join(folder, 'ansible.cfg')) === 'file',
   );
-  if (home === undefined || !holdsPlaybook(system, home) || hasInventory(files, home))
+  if (
+    projectFolder === undefined ||
+    !holdsPlaybook(system, projectFolder) ||
+    hasInventory(files, projectFolder)
+  )
     return undefined;
-  // The folder is no such project if a compared one lies in it or has plays there, or if `--playbook` limits the review.
-  const covers = ({ root, isNamed, plays }: Project): boolean =>
-    isNamed || isWithin(home, root) || plays.some(({ folder }) => isWithin(home, folder.path));
-  if (listProjects().some(covers)) return undefined;
-  return { kind: 'unread-project', folder: displayName(system, home) };
+  // The folder is not unread if a compared project lies in it or has plays there. With `--playbook` (`isNamed`), the
+  // user has left it out on purpose.
+  const coversFolder = ({ root, isNamed, plays }: Project): boolean =>
+    isNamed ||
+    isWithin(projectFolder, root) ||
+    plays.some(({ folder }) => isWithin(projectFolder, folder.path));
+  if (listProjects().some(coversFolder)) return undefined;
+  return { kind: 'unread-project', folder: displayName(system, projectFolder) };
 }
 
-function hasInventory(files: Files, home: string): boolean {
-  const settings = readText(files, join(home, 'ansible.cfg'));
-  return /^inventory\s*[=:]/m.test(settings) || hasOwnInventory(files, home);
+function hasInventory(files: Files, projectFolder: string): boolean {
+  const settings = readText(files, join(projectFolder, 'ansible.cfg'));
+  return /^inventory\s*[=:]/m.test(settings) || hasOwnInventory(files, projectFolder);
 }

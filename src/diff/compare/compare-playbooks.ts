@@ -1,6 +1,11 @@
 /**
- * The step of `diff` between the inventories and the tasks. It sorts the changed files, compares the variables as each
- * play sees them, and finds the plays that gain or lose hosts. Then it decides whether the tasks are compared too.
+ * The step of `diff` after the comparison of the inventories, and before that of the tasks. It does four things:
+ *
+ * 1. It finds the changed files that plays may use.
+ * 2. It compares the variables as each play sees them, since a playbook may have `group_vars` of its own.
+ * 3. It finds the plays that gain or lose hosts.
+ * 4. It decides whether the tasks are compared too: always after an edit of a file that plays read, such as a template,
+ * and after an edit of only variables if that is not too much work.
  */
 import { findVarsParent } from '../../ansible/files/path-kind.js';
 import type { PlaybookOptions } from '../../analysis/traces/named-plays.js';
@@ -69,25 +74,15 @@ interface InventoryChange {
 export async function comparePlaybooks(
   system: System,
   sides: Both<PlaySide>,
-  { listed, inGit, isOneInventory }: InventoryChange,
+  { listed: inventoryDiff, inGit, isOneInventory }: InventoryChange,
   options: DiffPlayOptions,
 ): Promise<Outcome<ComparedPlaybooks>> {
-  const all = listChanged(sides, inGit);
-  // The *owners* are the groups and hosts whose files in `group_vars` or `host_vars` have changed.
-  const owners = findChangedOwners(sides);
-  const files = filesOfSides(sides);
-  // `listCandidates` leaves out the files that are compared as parts of the inventory, or as variables of these owners.
-  const differing = listCandidates(sides, owners, all).filter((file) => differs(files, file));
-  // Without any owners, it leaves out only the parts of the inventory.
-  const outsideInventory = new Set(listCandidates(sides, [], all));
-  const sources = all.filter((file) => !outsideInventory.has(file));
-  // The `reachable` files are the differing ones that a play or the inventory may use.
-  const changed = { all, owners, differing, reachable: listReachable(sides, differing), sources };
-  const findings = await compareWithPlays(sides, changed, listed, options);
+  const changed = sortChangedFiles(sides, inGit);
+  const findings = await compareWithPlays(sides, changed, inventoryDiff, options);
   const { diff, notices, uncompared } = withoutUnreadable(
     findings,
     sides.new,
-    listUnreadable(sides, differing),
+    listUnreadable(sides, changed.differing),
   );
   const claims = findClaims(sides, changed);
   const uncomparedFiles = [...listLonePlaybooks(system, sides), ...uncompared];
@@ -95,17 +90,18 @@ export async function comparePlaybooks(
   const needsTasks =
     options.asksForTasks || uncomparedFiles.length > 0 || mayBeReadByPlays(sides, changed, claims);
   // The hosts with any change, even if that is only a new order of keys.
-  const touched = collectHosts([...diff.changes, ...diff.reordered]);
+  const touchedHosts = collectHosts([...diff.changes, ...diff.reordered]);
   // A variable that no host of the inventory gets may reach a play through `localhost`, `group_by` or `vars_files`.
-  const editsVariables = touched.size + owners.length > 0 || listEditedGroups(sides).length > 0;
-  // A play with a `service` is generated from a typed inventory, and is in no playbook.
+  const editsVariables =
+    touchedHosts.size + changed.owners.length > 0 || listEditedGroups(sides).length > 0;
+  // A play with a `service` is generated from a typed inventory (this tool's own format), and is in no playbook.
   const hasPlaybooks = (): boolean =>
     sides.new.project().plays.some(({ service }) => service === undefined);
   // Two different inventories, such as staging and production, would differ in nearly all tasks.
   const isComparable = isOneInventory || diff.changes.length === 0;
   // Tasks that only changed variables may reach are compared unasked, but only up to a limit.
   const mayReachTasks = !needsTasks && isComparable && editsVariables && hasPlaybooks();
-  const comparesTasks = needsTasks || (mayReachTasks && fitsLimit(sides.new, [...touched]));
+  const comparesTasks = needsTasks || (mayReachTasks && fitsLimit(sides.new, [...touchedHosts]));
   // The count in the review leaves out the hosts with only a new order of keys.
   const changedHosts = collectHosts(diff.changes);
   const hosts = {
@@ -118,7 +114,7 @@ export async function comparePlaybooks(
       notices,
       uncompared: [
         ...uncomparedFiles,
-        ...(comparesTasks ? listFilesOfCreatedHosts(sides, owners) : []),
+        ...(comparesTasks ? listFilesOfCreatedHosts(sides, changed.owners) : []),
       ],
       changed,
       claims,
@@ -127,6 +123,24 @@ export async function comparePlaybooks(
     },
     diagnostics: findings.warnings,
   };
+}
+
+/** Sorts the files that may have changed by what compares them: the inventory, the variables of plays, or the tasks. */
+function sortChangedFiles(
+  sides: Both<PlaySide>,
+  inGit: readonly string[],
+): ComparedPlaybooks['changed'] {
+  const all = listChanged(sides, inGit);
+  // The *owners* are the groups and hosts whose files in `group_vars` or `host_vars` have changed.
+  const owners = findChangedOwners(sides);
+  const files = filesOfSides(sides);
+  // `listCandidates` leaves out the files that are compared as parts of the inventory, or as variables of these owners.
+  const differing = listCandidates(sides, owners, all).filter((file) => differs(files, file));
+  // Without any owners, it leaves out only the parts of the inventory.
+  const outsideInventory = new Set(listCandidates(sides, [], all));
+  const sources = all.filter((file) => !outsideInventory.has(file));
+  // The `reachable` files are the differing ones that a play or the inventory may use.
+  return { all, owners, differing, reachable: listReachable(sides, differing), sources };
 }
 
 /** Opens the encrypted files of variables that the plays may load, if there is a password. */
@@ -170,7 +184,7 @@ function mayBeReadByPlays(
 async function compareWithPlays(
   sides: Both<PlaySide>,
   { owners, reachable: files }: ChangedFiles,
-  listed: Diff,
+  inventoryDiff: Diff,
   { openKeyring }: DiffPlayOptions,
 ): Promise<PlaybookFindings & Pick<PlayChanges, 'warnings'>> {
   // Both sides need their encrypted files open during the comparison, so one `withDecrypted` runs inside the other.
@@ -178,10 +192,10 @@ async function compareWithPlays(
     sides.new.plays().withDecrypted(openKeyring, () => comparePlays(sides, owners));
   const inPlays =
     owners.length > 0 ? await sides.old.plays().withDecrypted(openKeyring, compare) : undefined;
-  const diff = inPlays?.amend(listed) ?? listed;
+  const diff = inPlays?.amend(inventoryDiff) ?? inventoryDiff;
   const uncompared = files.length === 0 ? [] : listNotCompared(sides, files);
   const mayChangeHosts =
-    listed.changes.some(isStructural) ||
+    inventoryDiff.changes.some(isStructural) ||
     uncompared.some(({ kind }) => kind === 'playbook') ||
     files.some((file) => createsGroups(sides, file));
   return {

@@ -1,11 +1,12 @@
 /**
- * Drops two kinds of findings of one environment that another environment proves needless:
- * - A play without hosts is compared on a made-up host. That is dropped if the play has real hosts in another
- *   environment.
- * - The notice that no host runs an edited task is dropped if a host of another environment runs it.
+ * In a `diff` of several environments, drops the findings of one environment that another proves needless. Suppose that
+ * a task of a play for `hosts: db` is edited, and only production has such hosts:
  *
- * A *step* is one place of a task in a play. Environments share no objects, so plays and tasks are matched by keys that
- * hold their positions.
+ * - Staging compares the play on a made-up host. Those differences are dropped, since production shows the real ones.
+ * - A notice of staging that no host runs the edited task is dropped, if a host of production runs it.
+ *
+ * Environments share no objects, so plays and tasks are matched by their positions. A `Step` is a task at one place in
+ * a play.
  */
 import type { Step } from '../../analysis/traces/steps.js';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -15,27 +16,30 @@ import { listEditedSteps, type EditedStep } from '../tasks/context/skipped-tasks
 import type { Difference } from '../tasks/differences.js';
 import type { Findings } from './compare-sides.js';
 
-/** `all` has the findings of each environment. Returns a function that filters those of one. */
-export function openRefutedFilter(all: readonly Findings[]): (findings: Findings) => Findings {
+/** Takes the findings of every environment, and returns a function that filters the findings of one. */
+export function openRefutedFilter(
+  environments: readonly Findings[],
+): (findings: Findings) => Findings {
   return (findings) => {
     const { calls } = findings;
-    if (calls === undefined || all.length === 1) return findings;
+    if (calls === undefined || environments.length === 1) return findings;
     const hasHostsOnlyElsewhere = (playKey: string): boolean =>
-      !listPlayed(findings).has(playKey) && all.some((other) => listPlayed(other).has(playKey));
-    // `standIn` is set for a difference on a made-up host. Its old and its new call each lead to a play.
-    const isKept = ({ standIn, calls: ofSides }: Difference): boolean =>
+      !listPlaysWithHosts(findings).has(playKey) &&
+      environments.some((other) => listPlaysWithHosts(other).has(playKey));
+    // Only a difference on a made-up host has a `standIn`. It is dropped if its old or new play has hosts elsewhere.
+    const isKept = ({ standIn, calls: callOfSide }: Difference): boolean =>
       standIn === undefined ||
       !sideKeys.some(
-        (side) => ofSides[side] && hasHostsOnlyElsewhere(keyOfPlay(side, ofSides[side].step)),
+        (side) => callOfSide[side] && hasHostsOnlyElsewhere(keyOfPlay(side, callOfSide[side].step)),
       );
     const compared = {
       ...calls.compared,
       differences: calls.compared.differences.filter(isKept),
     };
     const runsElsewhere = ({ key: side, step }: EditedStep): boolean =>
-      all.some((other) => listRunning(other).has(keyOfPlace(side, step)));
-    // A task keeps its notice if it is `doubtful`: a host of this environment would run it, if something unread set a
-    // variable.
+      environments.some((other) => listRunningTasks(other).has(keyOfPlace(side, step)));
+    // The notice stays if the task has `doubtful` steps: a host of this environment would run it there, if a missing
+    // role or an unread file set a variable.
     const skipped = calls.skipped.filter(
       ({ steps, doubtful }) => doubtful.length > 0 || !steps.some(runsElsewhere),
     );
@@ -44,7 +48,7 @@ export function openRefutedFilter(all: readonly Findings[]): (findings: Findings
 }
 
 /** The keys of the edited tasks that some host runs. */
-const listRunning = oncePerObject(({ calls }: Findings): ReadonlySet<string> => {
+const listRunningTasks = oncePerObject(({ calls }: Findings): ReadonlySet<string> => {
   const edited = calls ? listEditedSteps(calls.compared) : [];
   return new Set(
     edited.flatMap(({ key: side, step, runs }) => (runs ? keyOfPlace(side, step) : [])),
@@ -52,14 +56,16 @@ const listRunning = oncePerObject(({ calls }: Findings): ReadonlySet<string> => 
 });
 
 /** The keys of the compared plays that have real hosts. */
-const listPlayed = oncePerObject(({ calls }: Findings): ReadonlySet<string> => {
+const listPlaysWithHosts = oncePerObject(({ calls }: Findings): ReadonlySet<string> => {
   // An inventory that cannot be read has made-up hosts in all its plays.
   if (calls?.sides.new.inventory.unknownHosts) return new Set();
-  const played = (calls?.compared.playbooks ?? []).filter(({ standIn }) => standIn === undefined);
+  const withRealHosts = (calls?.compared.playbooks ?? []).filter(
+    ({ standIn }) => standIn === undefined,
+  );
   return new Set(
     sideKeys.flatMap((side) =>
       // The `stops` are the tasks and other places of a playbook.
-      played.flatMap(({ stops }) => stops[side].map(({ step }) => keyOfPlay(side, step))),
+      withRealHosts.flatMap(({ stops }) => stops[side].map(({ step }) => keyOfPlay(side, step))),
     ),
   );
 });

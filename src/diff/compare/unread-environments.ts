@@ -1,7 +1,12 @@
 /**
- * Decides what happens in a `diff` of several environments if one of them cannot be read, for example because its
- * source is a script that may not run. The environment is skipped, or made-up hosts (*stand-ins*) replace its hosts, or
- * the command fails.
+ * Decides what happens in a `diff` of several environments, such as staging and production, if one of them cannot be
+ * read. Its source may be a script that must not run, for example. The environment is skipped, or made-up hosts
+ * (*stand-ins*) replace its hosts, or the command fails.
+ *
+ * That depends on how the environment was found, which `pair.member` records:
+ * - The *main* one is what a command reads without `--recursive`.
+ * - An *optional* one was found by a search beside others, and has only scripts and plugins.
+ * - A *typed* one is in this tool's own format.
  */
 import { findSkipReason, isAlwaysSkippable } from '../../analysis/discover/skip-unread.js';
 import { adaptTrustHelp } from '../../analysis/discover/trust-help.js';
@@ -43,11 +48,10 @@ export async function explainRefusal(
     const isSkipped = isAlwaysSkippable(pair.member) || (await others.canReadNamed());
     if (isSkipped) return { reason: skipReason, isFailure: false };
   }
-  if (isOldFault(pair, sides, settings) && (await others.canReadAny()))
+  if (wasAlreadyBroken(pair, sides, settings) && (await others.canReadAny()))
     return { reason: 'it has errors before and after the change', isFailure: false };
   const reason = isAbsent(pair) ? 'its sources do not exist' : findReason(sides);
-  // Without a reason, the files themselves have errors. These pass only in an optional environment, which a search has
-  // found beside others, and which has only scripts and plugins.
+  // Without a reason, the files themselves have errors. These pass only in an optional environment.
   const hasErrors = reason === undefined && pair.member.isOptional !== true;
   return { reason, isFailure: hasErrors || mustBeRead(pair, settings) };
 }
@@ -56,7 +60,7 @@ export async function explainRefusal(
  * Whether the environment has errors on both sides, and is neither the default nor named. The change is not to blame
  * for those.
  */
-function isOldFault(
+function wasAlreadyBroken(
   pair: InventoryPair,
   sides: readonly SideOutcome[],
   settings: Settings,
@@ -69,25 +73,24 @@ function isOldFault(
   );
 }
 
-/**
- * Whether the command fails if it cannot read this environment. That holds for the typed inventories and the named
- * ones. Without a typed one beside it, it also holds for the main inventory, or for each one if none is the main.
- */
+/** Whether the command fails if it cannot read this environment. */
 export function mustBeRead(pair: InventoryPair, settings: Settings): boolean {
   const { path: typedPath, environment, isBesideTyped, isOptional } = pair.member;
   // A nested project that only borrows the inventory of another is never required.
   if (environment.borrower !== undefined) return false;
   if (settings.areRequired) return true;
   if (isOptional === true) return false;
+  // A typed inventory is required, and so is one that the command line names.
   if (typedPath !== undefined || environment.origin === 'named') return true;
   // With `--fail-on`, the main inventory is required even beside a typed one.
   if (settings.play.failOn !== undefined && isMain(pair, settings)) return true;
+  // Unless a typed inventory lies beside it, the main inventory is required, or each one if none is the main.
   return !isBesideTyped && (settings.mainSources === undefined || isMain(pair, settings));
 }
 
 /**
- * Allows stand-ins for an environment that the command could do without. An optional one, which has only scripts and
- * plugins, gets them only if the change affects it.
+ * Allows stand-ins for an environment that the command could do without. An optional one gets them only if the change
+ * affects it, that is, if the pair has `causes`.
  */
 export function acceptStandIns<Given extends Settings>(
   pair: InventoryPair,
@@ -100,8 +103,8 @@ export function acceptStandIns<Given extends Settings>(
 }
 
 /**
- * `--run-sources` alone runs only the default environment. For any other, this rewrites the advice on a source that was
- * not run.
+ * Corrects the advice on a source that was not run, for an environment other than the default one. `--run-sources`
+ * alone would not help there, since it runs only the default environment.
  */
 export function adviseOnUnasked(
   system: System,

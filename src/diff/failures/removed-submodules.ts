@@ -18,12 +18,14 @@ import { splitBy } from '../model/lists.js';
 
 /** Only the roles that Ansible loads with a playbook count, since a host may never get to an include. */
 export function listRemovedSubmodules(sides: Both<PlaySide>): readonly LoadFailure[] {
-  const removed = listRemovedNames(sides);
-  if (removed.size === 0) return [];
+  const removedRoles = listRemovedNames(sides);
+  if (removedRoles.size === 0) return [];
   const plays = sides.new.plays();
+  // A `gap` describes a missing role. The role is not lost if a submodule of the new side, or a file of requirements,
+  // may supply it.
   const lost = listMissingRoles(sides.new).filter(
     ({ gap }) =>
-      removed.has(gap.name) &&
+      removedRoles.has(gap.name) &&
       gap.submodule === undefined &&
       findRequirements(plays.project, gap) === undefined,
   );

@@ -13,8 +13,9 @@ import type { WritePair } from './pair-files.js';
 /** Smaller files are compared one by one. A segment is a piece of rendered text, or a part that only a run knows. */
 const minSegments = 200;
 
+/** Each of the `pairs` has what the old and the new side write to one file on a host. */
 export function shareContents(pairs: readonly WritePair[], digests: Digests): readonly WritePair[] {
-  const numbers = new Map<Segment, number>();
+  const segmentIds = new Map<Segment, number>();
   const contentsByChange = new Map<string, Both<Content>>();
   return pairs.map((pair) => {
     const { old, new: current } = pair.writes;
@@ -24,23 +25,23 @@ export function shareContents(pairs: readonly WritePair[], digests: Digests): re
       old.content.segments.length < minSegments
     )
       return pair;
-    const changedParts = cutEqualLines(
+    const changedSegments = cutEqualLines(
       { old: old.content.segments, new: current.content.segments },
       digests,
     );
-    // Equal for pairs with the same changed lines. A segment that is no text is told apart by its identity, through a
-    // number.
-    const key = JSON.stringify([
-      mapBoth(changedParts, (segments) =>
+    // The key is equal for pairs with the same changed lines. A segment that is no text stands in it as a number, which
+    // is the same only for the same object.
+    const changeKey = JSON.stringify([
+      mapBoth(changedSegments, (segments) =>
         segments.map((segment) =>
-          segment.kind === 'text' ? segment.text : memo(numbers, segment, () => numbers.size),
+          segment.kind === 'text' ? segment.text : memo(segmentIds, segment, () => segmentIds.size),
         ),
       ),
       current.source,
       old.content.notes,
       current.content.notes,
     ]);
-    const contents = memo(contentsByChange, key, () => ({
+    const contents = memo(contentsByChange, changeKey, () => ({
       old: old.content,
       new: current.content,
     }));
@@ -62,8 +63,9 @@ function cutEqualLines(
   const textOf = (segment: Segment): string =>
     'text' in segment ? segment.text : ofSegments([segment]);
   /**
-   * Counts the equal segments from one end, up to the last equal one that has a line break. `indexOf` gives the index
-   * of the nth segment from that end.
+   * Counts the segments that can be cut from one end: the equal ones before the last equal segment with a line break.
+   * That segment stays, since the changed line may begin in it. `indexOf` gives the index of the nth segment from that
+   * end.
    */
   const countEqual = (limit: number, indexOf: (count: number) => number): number => {
     let untilLineBreak = 0;

@@ -9,8 +9,8 @@
  *
  * A reference such as `{{ vault_password }}` exposes only the value that it replaces, which `replaced-values.ts` finds.
  *
- * A *layer* is one map of variables, such as the `vars` of a tag or a file in `group_vars`. A *locked* file is an
- * encrypted one that could not be read.
+ * The search lists all that may stand for a secret on each side (`candidatesOf`), keeps what really does
+ * (`secretTest`), and then looks for each secret on the other side (`hasOwn`).
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import type { Config, Inventory } from '../../inventory/model/inventory.js';
@@ -38,9 +38,12 @@ import { reachableFrom } from '../../base/data/reachable.js';
 interface Candidate {
   /** The variable that contains it; empty if it is not in a variable. */
   readonly variable: string;
-  /** The layer or section, and the keys that lead to it, without list indices. */
+  /**
+   * Where it is, as lines: the map of variables or the section, then the keys that lead to it, without list indices.
+   * For example, `group_vars web`, `db`, `password`.
+   */
   readonly path: string;
-  /** Recognises it after a move to another layer: the text of a secret, or the variable with the word. */
+  /** Recognises it after a move to another place: the text of a secret, or the variable with the word. */
   readonly identity: string;
   /** Undefined for a secret itself. */
   readonly word?: string;
@@ -70,7 +73,7 @@ export function findExposure(sides: Both<Side>, differences: readonly Difference
   });
   const lockedFiles = mapBoth(sides, listLockedFiles);
   // The secrets that the other side must have too, or else be exposed.
-  const placed = mapBoth(secrets, (ofSide, side) => [
+  const exposingSecrets = mapBoth(secrets, (ofSide, side) => [
     ...ofSide.filter(exposesWholeSide),
     ...lockedFiles[side],
   ]);
@@ -79,7 +82,8 @@ export function findExposure(sides: Both<Side>, differences: readonly Difference
     secretsIn(node).filter(({ word }) => word === undefined).length;
   const isExposed = (side: SideKey): boolean => {
     // The other side has a secret that this one lacks.
-    if (hasOwn(placed[otherOf(side)], placed[side])) return true;
+    if (hasOwn(exposingSecrets[otherOf(side)], exposingSecrets[side])) return true;
+    // An edit of an unreadable vault may have moved a plain value of the old side into it.
     if (side === 'old' && editsVault(lockedFiles)) return true;
     // A host gets a value with fewer secrets on this side than on the other.
     return (
@@ -90,19 +94,20 @@ export function findExposure(sides: Both<Side>, differences: readonly Difference
       )
     );
   };
-  const written = {
+  const definitions = {
     layers: mapBoth(sides, listLayers),
     countReferences: (node: Node) => secretsIn(node).length,
   };
   return {
     exposedSides: sideKeys.filter(isExposed),
-    replacedTexts: hasSecrets ? findReplacedValues(written, differences) : [],
+    replacedTexts: hasSecrets ? findReplacedValues(definitions, differences) : [],
   };
 }
 
 /**
- * Whether a side that lacks this secret is exposed. That holds for a secret itself. A reference in a variable exposes
- * only the value that it replaces. One in a service, an export or `compose` has no such value, so it counts too.
+ * Whether a side that lacks this secret is exposed. An encrypted or sensitive value always exposes it. A reference in a
+ * variable does not, since it exposes only the value that it replaces. A reference in a service, an export or `compose`
+ * replaces no such value, so it exposes the side.
  */
 function exposesWholeSide({ word, variable, path }: Candidate): boolean {
   return word === undefined || variable === '' || path.startsWith('compose\n');
@@ -126,18 +131,27 @@ export function hasOwn(secrets: readonly PlacedSecret[], others: readonly Placed
   return keepSurplus(moved, ({ identity }) => identity).new.length > 0;
 }
 
-/** Returns a test that accepts secrets, and the names of the variables that contain one or read one through templates. */
+/**
+ * Returns a test for the candidates that stand for a secret: the secrets themselves, and the words that name a variable
+ * which holds one, directly or through templates. Here both `password` and `url` are such words:
+ *
+ *     password: !vault …
+ *     url: "db://app:{{ password }}@db1"
+ */
 function secretTest(candidates: readonly Candidate[]): (candidate: Candidate) => boolean {
   // Maps each word to the variables whose templates have it. The key `undefined` has the variables with a secret itself.
   const readers = new Map<string | undefined, string[]>();
   for (const { word, variable } of candidates) memo(readers, word, () => []).push(variable);
-  // The search starts at these variables and at the names of external secrets, and goes on to their readers.
+  // The search starts at the variables with a secret and at the names of external secrets, and goes on to their
+  // readers. `undefined` stays in the result, so a candidate without a word always passes.
   const starts = [
     undefined,
     ...[...readers.keys()].filter((word) => externalSecret.test(word ?? '')),
   ];
-  const names = reachableFrom(starts, (word) => readers.get(word)?.map((name) => safeName(name)));
-  return ({ word }) => names.has(word);
+  const secretWords = reachableFrom(starts, (word) =>
+    readers.get(word)?.map((name) => safeName(name)),
+  );
+  return ({ word }) => secretWords.has(word);
 }
 
 /** The secrets and the words of templates in all variables, expressions, exports and services of a side. */
@@ -177,12 +191,13 @@ function readTemplate(config: Config, templates: Side['templates']): string {
   return [config.template?.inline?.value, ...files.map((each) => each?.source.text)].join('');
 }
 
+/** A *layer* is one map of variables, such as the `vars` of a group or a file in `group_vars`. */
 type NamedLayer = readonly [name: string, entries: readonly Entry[]];
 
 /** The layers of the inventory, of its variables files, and of the plays. */
 const listLayers = /* @__PURE__ */ oncePerObject(
   ({ resolved: { inventory, hosts }, otherVars = [] }: Side): readonly NamedLayer[] => [
-    ...listWritten(inventory, hosts),
+    ...listInventoryLayers(inventory, hosts),
     ...listAllFiles(hosts).map(({ kind, owner, vars }): NamedLayer => [
       `${kind} ${owner}`,
       vars.entries,
@@ -192,10 +207,10 @@ const listLayers = /* @__PURE__ */ oncePerObject(
 );
 
 /**
- * All variables and transport settings (how Ansible connects to a host) as they are written, even if no host receives
- * them.
+ * The variables and transport settings (how Ansible connects to a host) that the inventory itself has, as they are
+ * written, even if no host receives them.
  */
-function listWritten(
+function listInventoryLayers(
   inventory: Inventory,
   resolved: readonly ResolvedHost[],
 ): readonly NamedLayer[] {
@@ -206,8 +221,9 @@ function listWritten(
   };
   for (const map of vars) add('vars', map);
   for (const { group, vars: map } of listAllDefaults(inventory)) add(`group ${group.name}`, map);
-  // The variables that an ordinary source sets inline, as in `[web:vars]`. These are the layers with a `rank` in
-  // Ansible's order, other than `defaults` and variables files. Many hosts share each of these maps.
+  // The variables that a source in Ansible's own formats sets inline, as in `[web:vars]`. Such a layer has a `rank`,
+  // but so have `defaults`, `group_vars` and `host_vars`, which are listed elsewhere. Many hosts share each of these
+  // maps.
   const inline = new Map<MapNode, string>();
   for (const { host, files } of resolved)
     for (const { kind, name = host.name, vars: map, rank, isDefaults } of files?.listLayers() ?? [])
@@ -217,11 +233,11 @@ function listWritten(
   for (const tag of [...tags.values()].flatMap(listTagEntries))
     add(`${tag.amendment ? 'amendment' : 'tag'} ${tag.name}`, tag.vars);
   // A setting of `host_defaults` or of a tag counts once, however many hosts get it.
-  const settings = new Set<Node>();
+  const seenSettings = new Set<Node>();
   for (const host of new Set(hosts.map(({ definition }) => definition))) {
     add(`host ${host.name.name}`, host.vars);
-    const entries = settingsOf(host.transport).filter(({ value }) => !settings.has(value));
-    for (const { value } of entries) settings.add(value);
+    const entries = settingsOf(host.transport).filter(({ value }) => !seenSettings.has(value));
+    for (const { value } of entries) seenSettings.add(value);
     layers.push([`transport ${host.name.name}`, entries]);
   }
   return layers;

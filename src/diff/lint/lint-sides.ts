@@ -1,7 +1,8 @@
 /**
- * Runs `lint` on the two sides of a comparison, with the files and inventories that they have already loaded. The new
- * side is linted at once, and the old side only on request.
- * Loads late: only the gate, `--fail-on`, needs it.
+ * Runs `lint` on the two sides of a comparison, so that `diff --fail-on` can tell the findings that a change brings
+ * from those that were there before. It uses the files and inventories that the sides have already loaded. The new side
+ * is linted at once, and the old side only on request.
+ * Loads late: only `--fail-on`, which is called the *gate*, needs it.
  */
 import type { OpenOptions } from '../../analysis/analysis.js';
 import { isMixed } from '../../ansible/environments/environment.js';
@@ -58,30 +59,32 @@ interface OpenedSide {
 
 /** `reading` says how Ansible has read the sources of the sides. */
 export async function openSideLinter(
-  { sides, others }: LinterRequest,
+  { sides, others: warningsOfDiff }: LinterRequest,
   reading: OpenOptions,
 ): Promise<SideLinter> {
-  const opened = await openSide(sides.new, reading);
-  // `others` are the warnings that `diff` has found itself. They go through `lint` too, so that the comments and the
-  // configured levels that turn off its findings apply to them.
+  const openedNew = await openSide(sides.new, reading);
+  // The warnings that `diff` has found itself go through `lint` too, so that the comments and the configured levels
+  // that turn off findings apply to them.
   const asDiagnostic = ({ code, span }: GateWarning): Diagnostic => diagnostic(code, span, '');
-  // The old side is first linted with only these rules, which is faster and usually enough.
+  // Collects the rules that warn on the new side. The old side is first linted with only these, which is faster and
+  // usually enough.
   const rulesWithFindings = new Set<LintRule>();
   const { warned, ...current } = lintSide(
-    { ...opened, earlier: [...opened.earlier, ...others.map(asDiagnostic)] },
+    { ...openedNew, earlier: [...openedNew.earlier, ...warningsOfDiff.map(asDiagnostic)] },
     lintRules.map((rule) => watchRule(rule, () => rulesWithFindings.add(rule))),
   );
-  const codesOfDiff = new Set(others.map(({ code }) => code));
+  const codesOfDiff = new Set(warningsOfDiff.map(({ code }) => code));
+  // Both sides are judged by the levels that the new side configures.
   const openOld = once(async (): Promise<OpenedSide> => {
     const old = await openSide(sides.old, reading);
-    return { ...old, settings: { ...old.settings, levelOf: opened.settings.levelOf } };
+    return { ...old, settings: { ...old.settings, levelOf: openedNew.settings.levelOf } };
   });
   return {
     current: {
       ...current,
       // The warnings of `diff` are taken out again, and those that have not been turned off are returned as `others`.
       findings: current.findings.filter(({ code }) => !codesOfDiff.has(code)),
-      others: others.filter((warning) => warned.has(identify(asDiagnostic(warning)))),
+      others: warningsOfDiff.filter((warning) => warned.has(identify(asDiagnostic(warning)))),
     },
     isAboutAbsence: (code) => recordOf(code).about === 'absence',
     isAboutUnreadableFile: (code) => recordOf(code).about === 'unreadable file',
@@ -103,7 +106,10 @@ function watchRule(rule: LintRule, onWarning: () => void): LintRule {
   };
 }
 
-/** Prepares the inputs of the rules in one of three ways: without hosts, for a typed inventory, or for an ordinary one. */
+/**
+ * Prepares the inputs of the rules in one of three ways: without hosts, for a typed inventory (this tool's own format),
+ * or for an ordinary one.
+ */
 async function openSide(side: SideToLint, reading: OpenOptions): Promise<OpenedSide> {
   const { inventory, environment, root } = side;
   const { files, loaded: typed } = inventory;
@@ -188,13 +194,13 @@ function lintSide(
   const isSecret = (span: Span): boolean =>
     isEncrypted(files, span.source.path) || isSensitive(span);
   // A rule may report the same position once for each host, and once for each link to the file.
-  const distinct = firstOfEach(
+  const distinctFindings = firstOfEach(
     warnings.map((finding) => toLintFinding(side, finding, isSecret)),
     ({ code, span, text }) => `${code} ${realPath(span.source.path)} ${span.start} ${text}`,
   );
   const unreadable = diagnostics.filter(({ code }) => recordOf(code).about === 'unreadable file');
   return {
-    findings: distinct,
+    findings: distinctFindings,
     unreadable: new Set(unreadable.map(({ span }) => span.source.path)),
     warned: new Set(diagnostics.map(identify)),
   };

@@ -37,8 +37,13 @@ export function nameHosts(hosts: readonly string[], maxNames = 3, quote: Quote =
 }
 
 /**
- * Words stand-ins in few phrases. Those that differ only in their first group are merged first ("a host of web or db
- * that is also in prod"), and then the phrases that differ only in their other groups, or only in their host.
+ * Words stand-ins in few phrases, by merging them twice:
+ *
+ *     ⟦web:&prod⟧ ⟦db:&prod⟧ ⟦web:&test⟧ ⟦db:&test⟧
+ *     1. a host of web or db that is also in prod; a host of web or db that is also in test
+ *     2. a host of web or db that is also in prod or test
+ *
+ * A stand-in for a named host, such as `⟦web⟧shop1`, becomes "shop1, if it is in web".
  */
 function describeStandIns(
   names: readonly string[],
@@ -51,29 +56,30 @@ function describeStandIns(
     host: host && quote(host),
     also: others.map(quote).join(' and '),
   }));
-  const byRest = splitBy(standIns, ({ also, host }) => `${also}\n${host}`);
-  const phrases = byRest.map((alike) => ({
+  // The first merge joins the stand-ins that differ only in their first group.
+  const byAlsoAndHost = splitBy(standIns, ({ also, host }) => `${also}\n${host}`);
+  const phrases = byAlsoAndHost.map((alike) => ({
     ...alike[0],
     firstGroups: joinWithOr(
       alike.map(({ first }) => first),
       maxNames,
     ),
   }));
-  // Phrases with a host may differ only in that host. The others may differ in `also`, but must all have or all lack
-  // one.
+  // The second merge joins phrases with the same first groups. Those for named hosts must have the same `also` too. The
+  // others may differ in `also`, but must all have or all lack one.
   const byFirstGroups = splitBy(phrases, ({ firstGroups, also, host }) =>
     [firstGroups, host === '' ? also === '' : also].join('\n'),
   );
   return byFirstGroups.map((alike) => {
     const [{ firstGroups, also, host }] = alike;
-    const list = (key: 'also' | 'host'): string =>
+    const joinField = (key: 'also' | 'host'): string =>
       joinWithOr(
         alike.map((phrase) => phrase[key]),
         maxNames,
       );
     if (host !== '')
-      return `${list('host')}, if it is in ${[firstGroups, also].filter(Boolean).join(' and ')}`;
-    return `a host of ${firstGroups}${also === '' ? '' : ` that is also in ${list('also')}`}`;
+      return `${joinField('host')}, if it is in ${[firstGroups, also].filter(Boolean).join(' and ')}`;
+    return `a host of ${firstGroups}${also === '' ? '' : ` that is also in ${joinField('also')}`}`;
   });
 }
 

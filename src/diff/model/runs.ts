@@ -1,4 +1,7 @@
-/** The `ansible-playbook` commands that bring a change to the hosts, which end a review. Nothing here is a secret. */
+/**
+ * The `ansible-playbook` commands that a review suggests at its end, to bring the change to the hosts, such as
+ * `ansible-playbook site.yml --limit web1`. Nothing here is a secret.
+ */
 
 export interface Run {
   /** The display name, or the name of a collection's playbook. */
@@ -10,9 +13,9 @@ export interface Run {
   /** The folder in which to run the command, relative to the working directory. */
   readonly directory: string;
   readonly command: readonly string[];
-  /** Why it has no limit. */
+  /** Set if the command has no `--limit` because that would be unsafe. */
   readonly trap: Trap | undefined;
-  /** The options without which it does not reach the change. */
+  /** The options without which the command does not reach the change. */
   readonly needs: readonly string[];
   /** Whether the review had values of `-e`, which the command leaves out. */
   readonly lacksValues: boolean;
@@ -20,6 +23,16 @@ export interface Run {
 
 /** A task that makes `--limit` unsafe, because the selected hosts could get something else than in a full run. */
 export interface Trap {
+  /**
+   * What the task does:
+   * - `adds`: it adds hosts, or sets their facts.
+   * - `fetches`: it fetches a file that other hosts may need.
+   * - `ends`: it may end the play for all hosts.
+   * - `counts`: it depends on which hosts are in the play.
+   * - `selects`: it reads the limit, or a group that the run fills.
+   * - `reads`: it may read the facts or results of other hosts.
+   * - `unread`: it was not read, so it may do any of these.
+   */
   readonly kind: 'adds' | 'fetches' | 'ends' | 'counts' | 'selects' | 'reads' | 'unread';
   /** The file and line of the task, or the name of what was not read. */
   readonly place: string;

@@ -36,26 +36,35 @@ interface PageOptions {
 export function composePage(review: Review, options: PageOptions = {}): Page {
   const { isUnfolded: isVerbose = false, listsInventories = false, ignoredPassword } = options;
   const { inventories, verdict } = review;
+  // The reviews of the compared inventories. If there are several inventories, each review gets the name of its own.
   const reviews = inventories.flatMap((inventory) => {
     const result = resultOf(inventory);
     return result ? { ...result, inventories: inventories.length > 1 ? [inventory.file] : [] } : [];
   });
-  const whole = mergeReviews(reviews, review.rest, isVerbose);
+  const withRepeats = mergeReviews(reviews, review.rest, isVerbose);
   // Without `-v`, the findings that only repeat another one are dropped.
-  const merged = isVerbose ? whole : withoutEchoes(whole);
+  const merged = isVerbose ? withRepeats : withoutEchoes(withRepeats);
+  // A *doubt* is something that the comparison could not check. One of this kind is about a changed file that nothing
+  // is known to use.
   const unusedFiles = new Set(selectDoubts(merged, 'other-file').map(({ file }) => file));
   // A file that a compared inventory includes or reads is no separate inventory.
-  const unfound = options.unfoundInventories?.filter((name) => unusedFiles.has(name)) ?? [];
+  const unfoundInventories =
+    options.unfoundInventories?.filter((name) => unusedFiles.has(name)) ?? [];
   // The inventories that were not compared, although they are affected or have errors.
-  const lacking = inventories.filter(isLacking);
+  const lackingInventories = inventories.filter(isLacking);
   const unknowns = listUnknowns(merged);
-  const notKnown = [
-    ...lacking.map((entry) => describeInventory('?', entry)),
-    ...unfound.map(describeUnfound),
+  const notKnownSection = [
+    ...lackingInventories.map((entry) => describeInventory('?', entry)),
+    ...unfoundInventories.map(describeUnfound),
     ...unknowns,
   ];
-  const leftOut = selectDoubts(merged, 'left-out-source').map(({ file }) => file);
-  const uncompared = [...lacking.map(({ file }) => file), ...unfound, ...leftOut];
+  const leftOutSources = selectDoubts(merged, 'left-out-source').map(({ file }) => file);
+  // The verdict names the inventories and sources that it does not cover.
+  const uncompared = [
+    ...lackingInventories.map(({ file }) => file),
+    ...unfoundInventories,
+    ...leftOutSources,
+  ];
   // The edits that reach no host are listed only if nothing else differs, or with `-v`.
   const idleEdits = isVerbose || verdict.outcome !== 'different' ? merged.idleEdits : [];
 
@@ -74,13 +83,13 @@ export function composePage(review: Review, options: PageOptions = {}): Page {
       ),
     ]),
     ...section('Not known', [
-      ...keepFirst(notKnown, isVerbose ? Infinity : maxUnknowns),
+      ...keepFirst(notKnownSection, isVerbose ? Infinity : maxUnknowns),
       ...(isVerbose ? listAssumptions(merged) : []),
       ...(ignoredPassword && (isVerbose || showsVault(merged))
         ? [[row('?', [ignoredPassword])]]
         : []),
     ]),
-    ...listRunSections(merged, lacking.length > 0),
+    ...listRunSections(merged, lackingInventories.length > 0),
   ];
   return {
     verdict: (quote) =>

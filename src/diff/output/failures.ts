@@ -53,25 +53,26 @@ export function titleOfFailures(merged: MergedReview): string {
 }
 
 export function listFailures(merged: MergedReview): readonly Entry[] {
-  // Undefined names share an entry if they have the same `loss`: the reason why their definitions no longer count, such
-  // as a role that the play has dropped.
+  // Failures share an entry if they lack the same name, or names with the same `loss`: the reason why their definitions
+  // no longer count, such as a role that the play has dropped. Other failures share one if they have the same place and
+  // reason.
   const byCause = splitBy(listFailing(merged), (failing) => {
     const missingName = findMissingName(failing);
     return missingName
       ? (missingName.loss ?? missingName.name)
       : failing.place.text + reasonOf(failing);
   });
-  const entries = byCause.map((group) =>
+  const failingEntries = byCause.map((group) =>
     findMissingName(group[0]) ? describeMissing(merged, group) : describeOther(merged, group),
   );
-  const unloaded = merged.loadFailures.map((failure) => [
+  const loadFailures = merged.loadFailures.map((failure) => [
     row('x', [
       failure.reason,
       failure.hosts.length > 0 ? `on ${describeScope(merged, failure)}` : '',
       at(failure.place),
     ]),
   ]);
-  return [...listLostRoles(merged), ...unloaded, ...entries];
+  return [...listLostRoles(merged), ...loadFailures, ...failingEntries];
 }
 
 /** One entry for the roles that the change has moved out of Ansible's search path. */
@@ -103,7 +104,7 @@ function nameOf(failing: Failing): string {
 }
 
 /** The lines with the changed arguments of a task, if the user has edited it or asks for `-v`. */
-function listEdits(merged: MergedReview, [first]: Group<Failing>): Entry {
+function showEditedArguments(merged: MergedReview, [first]: Group<Failing>): Entry {
   return 'path' in first || !(first.isEdited || merged.isVerbose) ? [] : first.lines.map(showLine);
 }
 
@@ -134,25 +135,29 @@ function describeWhere(merged: MergedReview, group: Group<Failing>): readonly st
 }
 
 /**
- * The undefined names, and then their *users*: the tasks and files that need them. Edited users are listed, and the
- * others counted.
+ * The entry for undefined names. It gives the names, and then their *users*: the tasks and files that need them. A user
+ * gets a row of its own if it is edited or the only one, or with `-v`. The others are counted.
  */
 function describeMissing(merged: MergedReview, group: Group<Failing>): Entry {
   const missing = group.flatMap((failing) => findMissingName(failing) ?? []);
   // A user may have several findings, since hosts and playbooks may reach it in several ways.
   const users = splitBy(group, ({ place }) => place.text);
-  const isListed = (ways: Group<Failing>): boolean =>
-    merged.isVerbose || users.length === 1 || listEdits(merged, ways).length > 0;
+  const isListed = (findings: Group<Failing>): boolean =>
+    merged.isVerbose || users.length === 1 || showEditedArguments(merged, findings).length > 0;
   const listed = users
     .filter(isListed)
-    .flatMap((ways) => [
-      detail(' ', [nameSome(ways.map(nameOf)), ...describeWhere(merged, ways), at(ways[0].place)]),
-      ...listEdits(merged, ways),
+    .flatMap((findings) => [
+      detail(' ', [
+        nameSome(findings.map(nameOf)),
+        ...describeWhere(merged, findings),
+        at(findings[0].place),
+      ]),
+      ...showEditedArguments(merged, findings),
     ]);
   return [
     ...describeNames(missing, merged.isVerbose),
     ...listed,
-    ...countUsers(merged, users.filter((ways) => !isListed(ways)).flat()),
+    ...countUsers(merged, users.filter((findings) => !isListed(findings)).flat()),
   ];
 }
 

@@ -55,8 +55,8 @@ type PrintedElsewhere =
   | 'other-file';
 
 /**
- * Makes the entries for each remaining kind of doubt, in the order of the output. Its type sees to it that no kind
- * lacks a place.
+ * Makes the entries for each remaining kind of doubt, in the order of the output. Its type makes the compiler check
+ * that every kind is printed somewhere.
  */
 const entriesByKind: Readonly<
   Record<
@@ -77,8 +77,8 @@ export function listUnknowns(merged: MergedReview): readonly Entry[] {
   // could not be read, and other tasks with the same reason. With `-v`, each task is its own key.
   const byCause = splitBy(merged.tasks.filter(isUnknown), (task) => {
     if (merged.isVerbose) return task;
-    const part = findUncertainty(task, 'unread part');
-    return part?.absence ?? (part && task.kind === 'unread' ? task.kind : task.reason);
+    const unreadPart = findUncertainty(task, 'unread part');
+    return unreadPart?.absence ?? (unreadPart && task.kind === 'unread' ? task.kind : task.reason);
   });
   return [
     ...byCause.map((group) => describeUnknownTasks(merged, group)),
@@ -87,7 +87,7 @@ export function listUnknowns(merged: MergedReview): readonly Entry[] {
   ];
 }
 
-/** The gaps that every review of the project has, and that only `-v` lists. */
+/** The entries for what every review of the project leaves unchecked, whatever the change. Only `-v` lists them. */
 export function listAssumptions(merged: MergedReview): readonly Entry[] {
   return [
     ...assumptions.flatMap((kind) => listAssumption(merged, kind)),
@@ -112,6 +112,7 @@ export function listAssumption(
   return sentence === undefined ? [] : [[row(sign, [sentence])]];
 }
 
+/** The kinds of entries that stand for a missing role, a vault or another unread file, and not for a real task. */
 const unreadKinds: ReadonlySet<ShownTask['kind']> = new Set(['role', 'vault', 'unread']);
 
 /** Whether an entry only says that something could not be read, or not be evaluated. */
@@ -126,10 +127,12 @@ export function isUnknown(task: ShownTask): boolean {
  */
 function describeUnknownTasks(merged: MergedReview, group: Group<Task>): Entry {
   const [{ kind, reason = '', place, lines }] = group;
+  // An `unread part` describes what could not be read. Its `absence` says why a role is missing, such as "not
+  // installed", and `mayRead` names the changed variables and files that it may use.
   const { absence, openSource } = findUncertainty(group[0], 'unread part') ?? {};
-  const parts = group.flatMap((task) => findUncertainty(task, 'unread part') ?? []);
+  const unreadParts = group.flatMap((task) => findUncertainty(task, 'unread part') ?? []);
   const where = `on ${describeScope(merged, joinScopes(group))}`;
-  const mayBeRead = nameSome(unite(parts, ({ mayRead }) => mayRead));
+  const mayBeRead = nameSome(unite(unreadParts, ({ mayRead }) => mayRead));
   if (absence !== undefined) {
     const advice =
       absence === 'not installed' ? adviseToInstall(merged, group) : 'git submodule update --init';
@@ -207,9 +210,9 @@ function listOwnLookups(merged: MergedReview): readonly Entry[] {
  * source.
  */
 function listMissingSources(merged: MergedReview): readonly Entry[] {
-  const open = selectDoubts(merged, 'unknown-hosts').filter(lacksSource);
-  if (open.length === 0) return [];
-  const causes = new Set(open.flatMap(({ sources }) => sources.map(({ cause }) => cause)));
+  const unaccepted = selectDoubts(merged, 'unknown-hosts').filter(lacksSource);
+  if (unaccepted.length === 0) return [];
+  const causes = new Set(unaccepted.flatMap(({ sources }) => sources.map(({ cause }) => cause)));
   const forMissing = causes.has('submodule')
     ? 'git submodule update --init'
     : 'name an inventory with -i';

@@ -23,8 +23,9 @@ export interface OwnerFiles {
 }
 
 export function findChangedOwners(sides: Both<PlaySide>): readonly OwnerFiles[] {
-  const isOneProject = sides.old.files === sides.new.files && sides.old.root === sides.new.root;
-  const owners = mapBoth(sides, (side) => listOwners(side, isOneProject));
+  const sharesProject = sides.old.files === sides.new.files && sides.old.root === sides.new.root;
+  const owners = mapBoth(sides, (side) => listOwners(side, sharesProject));
+  // The map has each owner once, from the new side if that has it.
   return [...new Map(concatBoth(owners))].flatMap(([id, owner]) => {
     const paths = mapBoth(owners, (ofSide) => ofSide.get(id)?.paths ?? []);
     return haveSameText(sides, paths) ? [] : { ...owner, paths };
@@ -36,6 +37,7 @@ export function haveSameText(sides: Both<PlaySide>, paths: Both<readonly string[
   return areSameLists(texts.old, texts.new, Object.is);
 }
 
+/** The text of a file, even if its bytes are not valid text. */
 function readAnyText({ files }: PlaySide, path: string): string | undefined {
   const source = files.read(path);
   if (source.ok) return source.value.text;
@@ -47,24 +49,21 @@ function readAnyText({ files }: PlaySide, path: string): string | undefined {
 type Owner = Omit<OwnerFiles, 'paths'> & { readonly paths: readonly string[] };
 
 /**
- * The keys are the same on both sides. If the sides are two inventories of one project, only the folders beside the
- * inventories can differ, and no other is listed.
+ * The owners of one side, by a key that is the same on the other side. `sharesProject` is true if the sides are two
+ * inventories of one project. Only the folders beside the inventories can then differ, and no other is listed.
  */
-function listOwners(side: PlaySide, isOneProject: boolean): ReadonlyMap<string, Owner> {
+function listOwners(side: PlaySide, sharesProject: boolean): ReadonlyMap<string, Owner> {
   const { inventory, files, root, identify } = side;
   const { system } = files;
   const { inventoryFolders, extensions, readsVarsFiles, sops } = inventory.readSettings(undefined);
   const parents = [
-    ...(isOneProject ? [] : walkOutsideRoles(files, root).varsParents),
+    ...(sharesProject ? [] : walkOutsideRoles(files, root).varsParents),
     ...inventoryFolders.map((folder) => system.realPath(folder)),
   ];
   const owners = new Map<string, Owner>();
-  for (const folder of openVarsFolders(
-    system,
-    readsVarsFiles || sops ? parents : [],
-    extensions,
-    sops,
-  ))
+  // Ansible reads the folders only if `vars_plugins_enabled` has its usual plugin, or that of SOPS.
+  const readParents = readsVarsFiles || sops ? parents : [];
+  for (const folder of openVarsFolders(system, readParents, extensions, sops))
     for (const owner of new Set(folder.entries.map((entry) => folder.findOwner(entry))))
       owners.set(identify(join(folder.path, owner)), {
         kind: folder.kind,

@@ -1,6 +1,8 @@
 /**
- * The rules on what is hidden in the files and tasks of one inventory. Every function that prints a line or an
- * argument gets them. Their tests take an *input*: a variable or file that a template has read.
+ * The rules on which values a review hides when it prints the rendered files and the tasks of one inventory. If a
+ * template has `password={{ db_password }}`, they decide whether the value of `db_password` may be shown. Every
+ * function that prints a line or an argument gets the rules. Their tests take an *input*: a variable or file that a
+ * template has read.
  */
 import { resolve } from 'node:path';
 import { once, oncePerObject } from '../../base/data/memo.js';
@@ -17,29 +19,28 @@ export interface HidingRules {
   /** Whether a value is hidden because of its use or its origin. */
   readonly isSecret: (input: Input) => boolean;
   /**
-   * The test for text that is printed once for both sides, such as a destination. It is also true if `hideCopies` of
-   * either side would hide something.
+   * Like `isSecret`, for text that is printed once for both sides, such as a destination. It is also true if
+   * `hideCopies` of either side would hide a part of the value.
    */
   readonly isSecretInName: (input: Input) => boolean;
-  /** The sides of the task at hand that may have the plain text of a secret of the other one. */
+  /** The sides of the task being printed that may have, in plain text, what is a secret on the other side. */
   readonly redactedSides: ReadonlySet<SideKey>;
-  /** Hides each copy of a plain text that the change replaces with a secret, or the reverse. */
+  /** If the change turns a plain text into a secret, or the reverse, this hides that text wherever it occurs. */
   readonly hideCopies: Both<HideCopies>;
   /** Records that a line of this side was hidden because it may be a secret, so that the review can say so. */
   readonly noteHidden: (key: SideKey) => void;
 
   /** True if the text is shell code. */
   readonly isCommand?: boolean;
-  /** True if the undecided condition around changed lines is printed above them. */
+  /** True to print the condition above changed lines that are inside an undecided `{% if %}`. */
   readonly namesBranches?: boolean;
 }
 
-/** The sides on which lines get hidden as possible secrets are added to `noted`. */
+/** The sides on which lines get hidden as possible secrets are added to `sidesWithHiddenLines`. */
 export function createHidingRules(
   sides: Both<PlaySide>,
   { isSecret, replacedTexts }: Pick<Comparison, 'isSecret' | 'replacedTexts'>,
-
-  noted: Set<SideKey>,
+  sidesWithHiddenLines: Set<SideKey>,
 ): HidingRules {
   // The name of a host or group is never hidden, since the review prints it anyway.
   const hostsAndGroups = once(
@@ -50,17 +51,18 @@ export function createHidingRules(
           .flatMap(({ hosts, groups }) => [...hosts, ...groups.keys()]),
       ),
   );
-  // A file is asked about as a value without a path and a text, so that only the place that it comes from decides.
+  // `isSecret` takes the keys of a value, the value, and the file that sets it. With no keys and a null value, only the
+  // file decides.
   const isSecretFile = (path: string): boolean =>
     namesSecretFile(path) || isSecret([], { kind: 'null' }, path);
   const isSecretInput = (input: Input): boolean => {
     const { kind, name, text, writtenIn } = input;
     if (kind === 'file') return isSecretFile(resolve(sides.new.root, name));
     if (kind !== 'string' && kind !== 'scalar') return false;
-    const path = name === '' ? [] : pathOf(input);
+    const keys = name === '' ? [] : pathOf(input);
     // The kind `unsafe` says that the text is final, even if it has `{{ … }}`.
     return (
-      isSecret(path, { kind: 'unsafe', value: text }, writtenIn) && !hostsAndGroups().has(text)
+      isSecret(keys, { kind: 'unsafe', value: text }, writtenIn) && !hostsAndGroups().has(text)
     );
   };
   const hideCopies = createCopyHiders(replacedTexts);
@@ -71,7 +73,7 @@ export function createHidingRules(
     // A caller fills this in for each task or file.
     redactedSides: new Set(),
     hideCopies,
-    noteHidden: (key) => noted.add(key),
+    noteHidden: (key) => sidesWithHiddenLines.add(key),
 
     namesBranches: !areHostsKnown(sides.new),
   };

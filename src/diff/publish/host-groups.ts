@@ -1,7 +1,7 @@
 /**
- * Groups variable changes for display. Changes with the same hosts and the same cause are shown
- * together. If many hosts have the same changes with different values, one of them is shown as an
- * example.
+ * Groups the changes of variables for display. Changes are shown together if they have the same hosts and the same
+ * *cause*, which is where the value comes from, such as one group. If many hosts have the same changes with different
+ * values, as when each gets a new `ip` in its `host_vars`, one host is shown as an example.
  */
 import { sideKeys } from '../model/both.js';
 import type { SideKey } from '../model/model.js';
@@ -15,13 +15,13 @@ import { splitBy } from '../model/lists.js';
 type Group = HostGroup<Change>;
 
 /** If at least this many groups differ only in their values, just one of them is shown. */
-const minGroupsToFold = 4;
+const minGroupsForExample = 4;
 
 export function groupByHosts(changes: readonly Change[]): readonly Group[] {
-  const setOf = hostSets();
+  const identifyHosts = hostSets();
   const groups = splitBy(
     changes,
-    (change) => `${setOf(change.hosts ?? [])} ${causeKey(change.cause)}`,
+    (change) => `${identifyHosts(change.hosts ?? [])} ${causeKey(change.cause)}`,
   );
   const hostGroups = groups.map((groupedChanges): Group => ({
     hosts: groupedChanges[0].hosts ?? [],
@@ -29,15 +29,16 @@ export function groupByHosts(changes: readonly Change[]): readonly Group[] {
     changes: groupedChanges,
     differ: 'nothing',
   }));
-  // Groups with equal values are merged first. Then those with any values are merged, if there are many.
-  const byValues = fold(hostGroups, 2, 'places', valuesOf);
-  return fold(byValues, minGroupsToFold, 'values', () => '');
+  // Groups whose changes are equal, and only written in different places, are always merged. Groups with different
+  // values are merged only if there are many.
+  const mergedByValues = mergeSimilar(hostGroups, 2, 'places', valuesOf);
+  return mergeSimilar(mergedByValues, minGroupsForExample, 'values', () => '');
 }
 
 /**
- * One new line in `group_vars` may be an added variable in most plays, and a changed one in a play whose role has a
- * default for it. The hosts that get the change are taken out of the addition, so that the edit is shown once. The
- * same goes for a removal.
+ * Keeps one edit from being shown twice. A new line in `group_vars` is an added variable in most plays, but a changed
+ * one in a play whose role has a default for it. The hosts for which it is shown as changed are taken out of the
+ * addition. The same goes for a removal.
  */
 export function withoutEchoes(changes: readonly Change[]): readonly Change[] {
   const placeOf = (change: Change, key: SideKey): string | undefined => {
@@ -51,6 +52,7 @@ export function withoutEchoes(changes: readonly Change[]): readonly Change[] {
       for (const host of change.hosts ?? [])
         memo(changedHosts, placeOf(change, key), () => new Set()).add(host);
   return changes.flatMap((change) => {
+    // A change stays whole if it lists `derived` values, which are those of the variables that read it.
     if ((change.action !== 'added' && change.action !== 'removed') || change.derived?.length)
       return change;
     const place = placeOf(change, change.action === 'added' ? 'new' : 'old');
@@ -69,7 +71,7 @@ function valuesOf({ old, new: current }: Change): string {
  * Merges the groups whose changes have the same names and the same `valueOf`, if there are at least `minGroups` of
  * them. The first serves as the example, and `differ` says how the others differ from it.
  */
-function fold(
+function mergeSimilar(
   groups: readonly Group[],
   minGroups: number,
   differ: Group['differ'],

@@ -1,7 +1,11 @@
 /**
- * Compares two lists of maps, such as users or virtual hosts, so that a review shows `[name=anna].shell  "sh" →
- * "zsh"` and not both whole lists. Items are paired by the key that names them, then by equal content, and then by
- * their place. Each pair is compared key by key.
+ * Compares two lists of maps, such as users or virtual hosts, so that a review shows only what differs in an item, and
+ * not both whole lists:
+ *
+ *     [name=anna].shell  "sh" → "zsh"
+ *
+ * Items are paired by the key that names them, then by equal content, and the rest by similar content, in their order.
+ * Each pair is compared key by key.
  */
 import { isRedacted } from '../../base/secrecy/secrecy.js';
 import { shorten } from '../../base/text/shorten.js';
@@ -18,8 +22,9 @@ import { listUnpaired } from '../inventory/pair-lists.js';
 
 interface Item {
   readonly index: number;
+  /** The real value, with its secrets. */
   readonly compared: Node;
-  /** Without its secrets. Nothing else may be printed. */
+  /** The value without its secrets. Nothing else may be printed. */
   readonly shown: Node;
 }
 
@@ -40,18 +45,17 @@ function compareLists(before: readonly Item[], after: readonly Item[]): ItemChan
     [...partners].map(([item, partner]) => [item, compareKeys(label(item), partner, item)]),
   );
   if ([...edits.values()].every(({ length }) => length === 0)) return undefined;
-  const paired = new Set(partners.values());
+  const pairedOld = new Set(partners.values());
   const removed = before
-    .filter((item) => !paired.has(item))
+    .filter((item) => !pairedOld.has(item))
     .map((item) => ({ path: label(item), old: wordsOf(item.shown) }));
   const editedOrAdded = after.flatMap(
     (item) => edits.get(item) ?? { path: label(item), new: wordsOf(item.shown) },
   );
-  const order = after.flatMap((item) => partners.get(item)?.index ?? []);
-  const isReordered = order.some((index, place) => index < (order[place - 1] ?? 0));
+  const oldIndices = after.flatMap((item) => partners.get(item)?.index ?? []);
+  const isReordered = oldIndices.some((index, place) => index < (oldIndices[place - 1] ?? 0));
   return {
     unit: 'keys',
-
     changes: [...removed, ...editedOrAdded],
     isReordered,
   };
@@ -91,7 +95,7 @@ function findNameKey(before: readonly Item[], after: readonly Item[]): string | 
   );
 }
 
-/** Items that were added or removed in between are passed over, up to this many. */
+/** The search for a similar old item passes over at most this many others, which then count as removed. */
 const maxSkipped = 8;
 
 /** Maps new items to the old ones that they come from. */
@@ -105,15 +109,16 @@ function findPartners(
     nameKey === undefined ? [byContent] : [(item) => nameOf(item, nameKey) ?? '', byContent],
   );
   const unpaired = listUnpaired(pairs, 'old');
+  // The search only moves forward in `unpaired`, so that the similar items keep their order.
   let next = 0;
   /** Takes the most similar of the next unpaired old items, if at least half of its keys have equal values. */
   const takeSimilar = (item: Item): Item | undefined => {
-    const near = unpaired.slice(next, next + maxSkipped + 1);
-    const shares = near.map((other) => shareOfEqualKeys(other.compared, item.compared));
+    const candidates = unpaired.slice(next, next + maxSkipped + 1);
+    const shares = candidates.map((other) => shareOfEqualKeys(other.compared, item.compared));
     // `best` is -1 if no share reaches 0.5. Then `next` stays as it is, and the result is undefined.
     const best = shares.indexOf(maxOf(shares, 0.5));
     next += best + 1;
-    return near[best];
+    return candidates[best];
   };
   const partners = new Map<Item, Item>();
   for (const { old, new: item } of pairs) {
@@ -131,7 +136,7 @@ function shareOfEqualKeys(old: Node, current: Node): number {
   return changed.has(undefined) ? 0 : 1 - changed.size / Math.max(keys.size, 1);
 }
 
-/** A list of maps inside an item is compared in the same way. */
+/** The changes between two paired items. A list inside them is compared item by item too, unless it is reordered. */
 function compareKeys(label: string, old: Item, current: Item): readonly ItemChange[] {
   return differences(old.compared, current.compared).flatMap((difference) => {
     const path = nameOfDifference(difference, label);

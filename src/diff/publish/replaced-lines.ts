@@ -1,7 +1,12 @@
 /**
- * Finds the plain text of secrets in files and arguments that gain or lose a secret. If `pin {{ pin }}` becomes `pin
- * {{ vault_pin }}`, the old side lacks a secret that the new one reads. It is then *exposed*, and its value of `pin`
- * may be that secret. The *inputs* of a content are the variables and files that it has read.
+ * Finds the texts that a review must hide when a rendered file or an argument gains or loses a secret:
+ *
+ *     old:  pin {{ pin }}          renders as `pin 1234`
+ *     new:  pin {{ vault_pin }}
+ *
+ * The old side lacks a secret that the new one reads, so its `1234` may be that secret in plain text. Such a side is
+ * called *exposed*. A rendered text is a list of *segments*, and its *inputs* are the variables and files that it has
+ * read.
  */
 import { holdsSecret, type Input, type Segment } from '../../analysis/host-files/model.js';
 import { inputsOf, listInputs, type Inputs } from '../../formats/jinja/template-files.js';
@@ -16,32 +21,32 @@ export function listExposedSides(inputs: Both<Inputs>): readonly SideKey[] {
 }
 
 /**
- * The texts that may be such a secret: the values that only an exposed side reads, and its word in the secret's
- * place.
+ * The texts of an exposed side that may be the secret: the values of the variables that it reads, and each word that
+ * stands where the other side has a secret. Texts that the other side has too are left out.
  */
 export function listReplacedTexts(contents: Both<readonly Segment[]>): readonly ReplacedText[] {
   const inputs = mapBoth(contents, inputsOf);
   return listExposedSides(inputs).flatMap((side) => {
-    const other = contents[otherOf(side)];
-    const kept = new Set([
+    const otherContent = contents[otherOf(side)];
+    const textsOfOtherSide = new Set([
       ...listInputs(inputs[otherOf(side)]).map(({ text }) => text),
-      ...other.flatMap(listWords),
+      ...otherContent.flatMap(listWords),
     ]);
-    // The words that stand right before a secret on the other side.
+    // The words that stand right before a secret on the other side, such as `pin`.
     const labels = new Set(
-      other.flatMap((segment, index) =>
+      otherContent.flatMap((segment, index) =>
         'inputs' in segment && holdsSecret(segment.inputs)
-          ? listWords(other[index - 1]).slice(-1)
+          ? listWords(otherContent[index - 1]).slice(-1)
           : [],
       ),
     );
     const values = listInputs(inputs[side]).flatMap(({ kind, name, text }) =>
       kind === 'string' && name !== '' ? text : [],
     );
-    const words = contents[side]
+    const wordsAfterLabels = contents[side]
       .flatMap(listWords)
-      .filter((_word, index, all) => labels.has(all[index - 1] ?? ''));
-    const lost = [...values, ...words].filter((text) => !kept.has(text));
+      .filter((_word, index, words) => labels.has(words[index - 1] ?? ''));
+    const lost = [...values, ...wordsAfterLabels].filter((text) => !textsOfOtherSide.has(text));
     return suspectTexts(lost, side);
   });
 }
@@ -55,19 +60,24 @@ function listWords(segment: Segment | undefined): readonly string[] {
  * and one of the kind `unset` is a name that was looked up and is not defined.
  */
 function readsOtherSecret(inputs: readonly Input[], others: readonly Input[]): boolean {
-  const read = namesOf(inputs, 'string', 'scalar', 'secret');
-  // Whether the other side reads a plain variable that this side does not.
+  const readHere = namesOf(inputs, 'string', 'scalar', 'secret');
+  // "Here" is the side of `inputs`, and "there" that of `others`. A substitute is a plain variable that is read only
+  // there.
   const hasSubstitute = [...namesOf(others, 'string', 'scalar')].some(
-    (name) => name !== '' && !read.has(name),
+    (name) => name !== '' && !readHere.has(name),
   );
-  // A secret that has become undefined is still read, unless another variable may take its place, as with `default`.
-  const stillRead = hasSubstitute ? namesOf(others, 'secret') : namesOf(others, 'secret', 'unset');
+  // A secret that is undefined there still counts as read there, unless a substitute may take its place, as with
+  // `default`.
+  const secretsThere = hasSubstitute
+    ? namesOf(others, 'secret')
+    : namesOf(others, 'secret', 'unset');
   // A name is both `secret` and `unset` if only an unread vault could set it. That does not count if the other side has
   // a number or another `scalar` under that name.
-  const unset = namesOf(inputs, 'unset');
-  const scalars = namesOf(others, 'scalar');
+  const unsetHere = namesOf(inputs, 'unset');
+  const scalarsThere = namesOf(others, 'scalar');
   return [...namesOf(inputs, 'secret')].some(
-    (name) => name !== '' && !stillRead.has(name) && !(unset.has(name) && scalars.has(name)),
+    (name) =>
+      name !== '' && !secretsThere.has(name) && !(unsetHere.has(name) && scalarsThere.has(name)),
   );
 }
 

@@ -1,6 +1,9 @@
 /**
- * The request and the result of the first step of `diff`, which chooses the inventories to compare. The result is a
- * list of inventories with their two sides, a refusal, or another project in which to choose again.
+ * The request and the result of the first step of `diff`, which chooses the inventories to compare. The result, a
+ * `Choice`, is one of three:
+ * - the inventories, each with its old and new side;
+ * - a refusal, as for an unknown revision;
+ * - another project in which to choose again, as for `diff main infra/`.
  */
 import { ordinaryMember } from '../../analysis/discover/member.js';
 import type { NotFound } from '../../ansible/environments/find-inventory.js';
@@ -43,18 +46,21 @@ export interface ChosenInventories {
    * as after a search.
    */
   readonly mainSources?: readonly string[] | undefined;
-  /** True if the command fails unless it can read each of them. */
+  /** True if the command fails unless it can read each of the `pairs`. */
   readonly areRequired: boolean;
   /** True for the one inventory that the user means. Its sides are complete, and JSON has no list of inventories. */
   readonly isSole?: true;
 }
 
-/** The choice of one inventory, which is compared whatever the change edits. */
+/**
+ * The choice of one inventory, which is compared whatever the change edits. `origins` says where its sides come from.
+ */
 export async function chooseSole(system: System, origins: Origins): Promise<Choice> {
   const changed = await askGitForChanges(system, origins);
   if (!changed.ok) return refusal(changed.error);
   const environment = origins.new.environment ?? origins.old.environment;
   if (environment === undefined) throw new Error('neither side has the chosen inventory');
+  // A `member` describes an inventory as a search would list it: its name, its sources, and whether it may be skipped.
   const member = { ...ordinaryMember(system, environment), isRequired: true };
   const pair = {
     ...origins,
@@ -68,7 +74,10 @@ export async function chooseSole(system: System, origins: Origins): Promise<Choi
   return { kind: 'inventories', pairs: [pair], mainSources, areRequired: true, isSole: true };
 }
 
-/** Whether it is the inventory that a command reads without `--recursive`. */
+/**
+ * Whether an inventory is the one that a command reads without `--recursive`. It is not if a nested project, the
+ * `borrower`, only uses the same sources for its own playbooks.
+ */
 export function isMain(
   { member: { environment } }: InventoryPair,
   { mainSources = [] }: Pick<ChosenInventories, 'mainSources'>,

@@ -1,10 +1,14 @@
 /**
- * Finds the two sides of a single inventory: the one that the command line of `diff` names, or else the default one. It
- * takes two steps. `findPlaces` opens the revisions and decides at which path each side looks. `openPlaces` then finds
- * the sources that each side has there.
+ * Finds the old and the new side of a single inventory: the one that the command line of `diff` names, or else the
+ * *default* one, which a command reads without `-i`.
  *
- * The *default* inventory is the one that a command reads without `-i`. An *environment* is the list of sources that
- * Ansible merges for a run. It is *ordinary* if it has no `typed` inventory.
+ *     diff old.ini new.ini            two paths on the disk
+ *     diff main -i hosts.ini          one path, in a revision and in the working tree
+ *     diff main:old.ini HEAD:new.ini  a path of its own in each revision
+ *     diff main                       the default inventory of each side
+ *
+ * `findPlaces` opens the revisions and decides at which path each side looks. `openPlaces` then finds the *environment*
+ * that each side has there: the list of sources that Ansible merges for a run.
  */
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import type { Environment } from '../../ansible/environments/environment.js';
@@ -42,6 +46,7 @@ interface SingleRequest extends SideRequest {
 
 /** Where one side looks for its inventory. */
 interface SidePlace {
+  /** The files of the side: a revision, the working tree, or the disk. */
   readonly snapshot: Snapshot;
   /** The file or folder of the inventory. */
   readonly target: string;
@@ -76,7 +81,7 @@ export async function findSides(
   return places.ok ? openPlaces(system, places.value, request) : places;
 }
 
-/** Opens the sides in Git. At least one operand is a revision. */
+/** Opens the sides in Git, and decides where each looks for its inventory. At least one operand is a revision. */
 async function findPlaces(
   machine: Machine,
   comparison: Comparison,
@@ -84,17 +89,17 @@ async function findPlaces(
 ): Promise<Result<Both<SidePlace>, GitFailure>> {
   const { system } = machine;
   const operands = [comparison.old, comparison.new];
-  const named = resolveSources(system, listNamed(system, files));
-  const target = findTarget(system, operands, named, onDisk);
-  const opened = await chooseRepository(machine, {
+  const namedPaths = resolveSources(system, listNamed(system, files));
+  const target = findTarget(system, operands, namedPaths, onDisk);
+  const chosen = await chooseRepository(machine, {
     ...purpose,
     paths: target === undefined ? [] : [target],
     operands,
-    isNamed: named.length > 0,
+    isNamed: namedPaths.length > 0,
     mayLackHistory,
   });
-  if (!opened.ok) return fail(missingFile(system, operands) ?? opened.error);
-  const repository = opened.value;
+  if (!chosen.ok) return fail(missingFile(system, operands) ?? chosen.error);
+  const repository = chosen.value;
   const { root } = repository;
   // For each side, the path in its `REVISION:PATH`, if the operand has one.
   const operandPaths = mapBoth(comparison, (operand) => operandPath(system, repository, operand));
@@ -113,15 +118,15 @@ async function findPlaces(
   if (!snapshots.ok) return snapshots;
   const isIgnored = (path: string): boolean => snapshots.value.new.isIgnored?.(path) === true;
   // The sources of `-i`, by the real paths under which Git knows them.
-  const namedSources = named.map((path) =>
+  const namedRealPaths = namedPaths.map((path) =>
     path === target ? sharedPath : followFolders(system, path),
   );
-  const sources = namedSources.length > 0 ? namedSources : [sharedPath];
+  const sources = namedRealPaths.length > 0 ? namedRealPaths : [sharedPath];
   // Each side follows its own default inventory, unless a search on this machine has found one that Git ignores. Both
   // sides then look at the path of that one.
   const isFoundAndIgnored =
     onDisk?.origin === 'found' && isIgnored(followFolders(system, mainSourceOf(onDisk) ?? root));
-  const usesDefault = named.length === 0 && target !== undefined && !isFoundAndIgnored;
+  const usesDefault = namedPaths.length === 0 && target !== undefined && !isFoundAndIgnored;
   return ok(
     mapBoth(operandPaths, (path, side): SidePlace => {
       const snapshot = snapshots.value[side];
@@ -165,12 +170,15 @@ function findTarget(
   // Each side has a path of its own.
   if (withPath.length === operands.length) return undefined;
   if (named.length > 0) return named.find((source) => isAbsolute(source)) ?? system.cwd;
+  // A `typed` inventory is one in this tool's own format. Under a standard name such as `inventory.yaml`, its folder
+  // stands for it.
   const [typed] = onDisk?.typed ?? [];
   if (typed !== undefined) return isInventoryName(basename(typed)) ? dirname(typed) : typed;
   const source = onDisk?.sources.find((path) => isAbsolute(path));
   return source ?? (withPath.length === 0 ? runFolder(system) : undefined);
 }
 
+/** Finds the environment of each side at its place. */
 function openPlaces(
   system: System,
   places: Both<SidePlace>,
@@ -184,11 +192,12 @@ function openPlaces(
     const { files } = snapshot.analysis;
     const environment = environments[key];
     const other = environments[otherOf(key)];
-    // A file that says nothing about its format, such as an empty one, has that of the other side.
-    const isUnclear =
+    // A file that says nothing about its format, such as an empty one, is read like the other side, if that is in one
+    // of Ansible's own formats.
+    const borrowsFormat =
       other?.typed.length === 0 &&
       findFormat(files.system, environment?.sources ?? sources) === 'unknown';
-    if (!isUnclear) return { ...snapshot, target, environment };
+    if (!borrowsFormat) return { ...snapshot, target, environment };
     // If the user has named the sources, this side keeps its own paths, and takes only the format.
     const expected = other.origin === 'named' ? { ...other, sources } : other;
     return { ...snapshot, target, environment: borrowEnvironment(files, expected) };
@@ -214,12 +223,16 @@ function findAt(
   if (environment?.sources.some((source) => isWithin(defaultWithin, source)))
     return ok(environment);
   const atTarget = findNamed(sources);
-  // A folder that nobody has named, such as the working directory, is no ordinary source, although it may hold some.
+  // A folder that nobody has named, such as the working directory, counts only if it has a typed inventory. It is not
+  // read as a source in Ansible's own formats, although it may hold some.
   const isOrdinary = atTarget.ok && atTarget.value?.typed.length === 0;
   return isOrdinary && files.system.kindOf(target) === 'folder' ? ok(undefined) : atTarget;
 }
 
-/** Outside a repository, an operand that does not exist was parsed as a revision. This reports it if it looks like a file. */
+/**
+ * An operand that is no existing path is parsed as a revision. Outside a repository, the error for a mistyped file
+ * would then be about Git, so this gives a better one if the operand looks like a file.
+ */
 function missingFile(system: System, operands: readonly DiffOperand[]): GitFailure | undefined {
   const revisions = operands.filter((operand) => operand.kind === 'revision');
   // Beside a path, anything but `HEAD`, `main~1` and the like is a file. Otherwise only a name such as `old.yml` is.

@@ -16,8 +16,9 @@ import type { SideChoiceRequest, ProjectStart } from './choice.js';
 import { sortOperands } from './sort-operands.js';
 
 /**
- * Sorts the operands into paths and revisions. If the only path is the last operand and a project, the result has that
- * project as its `system`, and a request without that operand.
+ * Sorts the operands into paths and revisions. If the only path is the last operand and is the folder of a project, it
+ * is handled like `cd`: for `diff main infra/`, the result has `infra` as the project of its `system`, and `main` as
+ * its only operand.
  */
 export async function enterProject(
   system: System,
@@ -25,56 +26,57 @@ export async function enterProject(
 ): Promise<Omit<ProjectStart, 'kind'> & { readonly sorted: SortedOperands }> {
   const { options } = request;
   const sorted = await sortOperands(system, options);
-  const [word, secondPath] = sorted.paths;
+  const [operand, secondPath] = sorted.paths;
   const endsWithOnlyPath =
-    word !== undefined && secondPath === undefined && word === options.operands.at(-1);
-  if (!endsWithOnlyPath || options.recursive || !isProjectFolder(system, word))
+    operand !== undefined && secondPath === undefined && operand === options.operands.at(-1);
+  if (!endsWithOnlyPath || options.recursive || !isProjectFolder(system, operand))
     return { system, request, sorted };
-  const project = resolve(system.cwd, word);
+  const project = resolve(system.cwd, operand);
   return await enterProject(project === system.cwd ? system : overlay(system, { project }), {
     ...request,
     options: { ...options, operands: sorted.revisions },
   });
 }
 
-/**
- * Finds both sides for the two operands in `words`. Undefined if a side has no inventory, or has several and no
- * default.
- */
+/** Finds the two sides of `diff PATH PATH`. Undefined if a side has no inventory, or has several and no default. */
 export function findProjectSides(
   machine: Machine,
-  words: Both<string>,
+  operands: Both<string>,
   request: SideChoiceRequest,
 ): Origins | undefined {
-  const { old, new: current } = mapBoth(words, (word) => findSide(machine, word, request));
+  const { old, new: current } = mapBoth(operands, (operand) => findSide(machine, operand, request));
   return old && current && dropMissingSources({ old, new: current });
 }
 
 /** Finds the side for one operand. Any path but the folder of a project is itself an inventory. */
 function findSide(
   machine: Machine,
-  word: string,
+  operand: string,
   { scriptPath, options }: SideChoiceRequest,
 ): SideOrigin | undefined {
   const { system } = machine;
-  const path = resolve(system.cwd, word);
-  const isProject = isProjectFolder(system, word);
-  const located = findEnvironment(isProject ? overlay(system, { project: path }) : system, {
+  const path = resolve(system.cwd, operand);
+  const isProject = isProjectFolder(system, operand);
+  const lookup = findEnvironment(isProject ? overlay(system, { project: path }) : system, {
     files: isProject ? [] : [path],
     scriptPath,
     hasPassword: options.hasPassword,
   });
   // Without a default inventory, the folder is searched. But a search must not choose the sources that `--run-sources`
   // runs.
-  const searches =
-    !located.ok && located.error.cause === 'nothing-named' && !options.open.runsSources;
-  const searched = searches ? findProject(overlay(system, { cwd: path })) : undefined;
+  const maySearch =
+    !lookup.ok && lookup.error.cause === 'nothing-named' && !options.open.runsSources;
+  const search = maySearch ? findProject(overlay(system, { cwd: path })) : undefined;
   // `meant` is the one inventory that the search has found, if there is no doubt about it.
-  const environment = located.ok ? located.value : searched?.meant;
+  const environment = lookup.ok ? lookup.value : search?.meant;
   if (environment === undefined) return undefined;
   const target = mainSourceOf(environment) ?? path;
   const hasSettings = isProject || system.kindOf(join(path, 'ansible.cfg')) === 'file';
   // A project is read with its own settings and playbooks, and any other path with those of the working directory.
-  const reader = hasSettings ? inProject(machine, searched?.system.project ?? path) : machine;
-  return { ...snapshotOfDisk(reader, 'path', nameSide(system, word, target)), target, environment };
+  const reader = hasSettings ? inProject(machine, search?.system.project ?? path) : machine;
+  return {
+    ...snapshotOfDisk(reader, 'path', nameSide(system, operand, target)),
+    target,
+    environment,
+  };
 }

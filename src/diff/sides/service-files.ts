@@ -1,6 +1,6 @@
 /**
- * Reads the files that the services of a typed inventory use on one side of `diff`: their templates, the files that
- * they copy, and their roles and task files. `inventory/` compares the contents.
+ * Reads the files that the services of a typed inventory (this tool's own format) use on one side of `diff`: their
+ * templates, the files that they copy, and their roles and task files. `inventory/` compares the contents.
  */
 import { dirname } from 'node:path';
 import type { Files } from '../../ansible/files/files.js';
@@ -31,13 +31,14 @@ export function readTemplates(
       const key = locate(config);
       if (key === undefined || templates.has(key)) continue;
       const { template } = config;
+      // An inline template has no file to read. It gets an empty entry, which only holds the templates that it
+      // includes.
       const content = template?.inline ? ok(new Uint8Array()) : readBytes(system, key);
       if (!content.ok) continue;
       const included = new Map<string, TemplateFile | undefined>();
-      for (const [name, { paths, bytes }] of template
-        ? findIncludedTemplates(system, template, folders)
-        : [])
-        included.set(name, bytes && toFile(system, paths.at(-1) ?? name, bytes));
+      if (template)
+        for (const [name, { paths, bytes }] of findIncludedTemplates(system, template, folders))
+          included.set(name, bytes && toFile(system, paths.at(-1) ?? name, bytes));
       templates.set(key, { ...toFile(system, key, content.value), included });
     }
   return templates;
@@ -60,7 +61,8 @@ export function readServiceTasks(
 ): ReadonlyMap<string, ServiceTasks> {
   const { system } = projectFiles;
   const contents = new Map<string, TemplateFile | undefined>();
-  const read = (folder: string, paths: readonly string[]): ServiceTasks['files'] =>
+  /** Maps the path of each file below `folder` to its content. A file that several services use is read once. */
+  const readBelow = (folder: string, paths: readonly string[]): ServiceTasks['files'] =>
     new Map(
       paths
         .filter((file) => !file.endsWith('.pyc'))
@@ -76,8 +78,8 @@ export function readServiceTasks(
     findServiceCode(projectFiles, path, [...services.values()]).map(({ service, roles, files }) => [
       service.name,
       {
-        roles: new Map(roles.map((role) => [role.name, read(role.path, role.files())])),
-        files: read(dirname(path), files),
+        roles: new Map(roles.map((role) => [role.name, readBelow(role.path, role.files())])),
+        files: readBelow(dirname(path), files),
       },
     ]),
   );

@@ -1,7 +1,9 @@
 /**
  * Finds the sources of an inventory that cannot be read, and whose hosts `diff` may replace with made-up ones, the
- * *stand-ins*. These are scripts and plugins that are not run, missing paths, and *withheld* sources, which are kept
- * out of Git and may not be read.
+ * *stand-ins*. These sources are:
+ * - scripts and plugins that are not run, such as `ec2.py` without `--run-sources`;
+ * - missing paths;
+ * - *withheld* sources, which are kept out of Git and may not be read.
  */
 import { basename, dirname, isAbsolute } from 'node:path';
 import { findSourceFiles } from '../../ansible/ask/source-files.js';
@@ -29,7 +31,10 @@ export interface Replaceable {
 }
 
 interface StandInPolicy {
-  /** True for `--without-hosts`. Without it, a typed inventory is compared without the sources beside it. */
+  /**
+   * True for `--without-hosts`. Without it, a typed inventory (this tool's own format) is compared without the sources
+   * beside it.
+   */
   readonly isAccepted: boolean;
   readonly runsSources: boolean;
 }
@@ -55,8 +60,9 @@ export function findReplaceable(
   };
 }
 
-/** The ordinary sources of a side, and the files in those that are folders. */
+/** The sources of a side in Ansible's own formats, and the files in those that are folders. */
 function listFiles({ environment, analysis }: SideOrigin): readonly string[] {
+  // A source that is no absolute path is a list of hosts, such as `web1,web2`.
   const sources = environment?.sources.filter((source) => isAbsolute(source)) ?? [];
   const { read } = findSourceFiles(analysis.files.system, sources, defaultIgnoredNames);
   return [...sources, ...read].filter((path) => environment?.typed.includes(path) === false);
@@ -98,9 +104,10 @@ function listChildren(side: SideOrigin, unread: ReadonlyMap<string, unknown>): r
 }
 
 /**
- * The changed files that a source which was not run may read: those whose name is in its text, and those beside it
- * that differ only in their extension, as `ec2.ini` does from `ec2.py`. A comment that points to another source of the
- * inventory, such as "# The other hosts are in inventory/fixed", does not count.
+ * The changed files that an unread source, such as a script, may read:
+ * - a file beside the source that differs only in its extension, as `ec2.ini` does from `ec2.py`;
+ * - a file whose name is in the text of the source. For a file that is itself a source of the inventory, a comment such
+ *   as "# The other hosts are in inventory/fixed" does not count.
  */
 export function listNamedBySources(
   origins: Both<SideOrigin>,
@@ -110,16 +117,17 @@ export function listNamedBySources(
   const texts = [origins.old, origins.new].flatMap(({ analysis: { files } }) =>
     sources.map((path) => readLeniently(files.system, path).text),
   );
+  // `inventory/ec2.py` gives `inventory/ec2`.
   const stemOf = (path: string): string => `${dirname(path)}/${basename(path).split('.')[0] ?? ''}`;
   const stems = new Set(sources.map(stemOf));
   const namesIn = (text: string): ReadonlySet<string> => new Set(text.match(/[\w.-]+/g));
   const allText = texts.join('\n');
-  const anywhere = namesIn(allText);
-  const outsideComments = namesIn(allText.replace(/(?<!\S)#.*/g, ''));
+  const namesAnywhere = namesIn(allText);
+  const namesOutsideComments = namesIn(allText.replace(/(?<!\S)#.*/g, ''));
   const allSources = new Set([origins.old, origins.new].flatMap(listFiles));
   return changed.filter(
     (path) =>
       stems.has(stemOf(path)) ||
-      (allSources.has(path) ? outsideComments : anywhere).has(basename(path)),
+      (allSources.has(path) ? namesOutsideComments : namesAnywhere).has(basename(path)),
   );
 }

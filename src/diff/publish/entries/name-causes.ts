@@ -1,6 +1,9 @@
 /**
- * Finds the *causes* that a review prints beside a task or file, as in "from port". The comparison knows which edits
- * may reach a task. Of those, this file keeps the changed variables and files that the task has really read.
+ * Finds the *causes* that a review prints beside a task or file: the changed variables and files that explain its
+ * difference. If `port` and `motd` both change, and a task renders only `{{ port }}`, the review says "from port".
+ *
+ * The comparison knows which edits may reach a task. This file keeps those that the task has really read, by looking at
+ * its old and new *call*: the task on one host, with its evaluated arguments.
  */
 import { resolve } from 'node:path';
 import { listOpenInputs } from '../../../analysis/catalog/compared-calls.js';
@@ -16,47 +19,51 @@ import type { Edits } from '../../tasks/reach/edits.js';
 import { unite } from '../../model/lists.js';
 import { latestOf, isOnBothSides } from '../../inventory/pair-lists.js';
 
-/** Returns a function that gives the names of the causes. Many hosts have the same pair of calls. */
+/** Returns a function that gives the names of the causes of a difference. */
 export function createCauseFinder({
   origins,
   files,
   changedVariables,
 }: Edits): (difference: Difference) => readonly string[] {
   const pathsByName = new Map(files.map(({ name, paths }) => [name, [paths.old, paths.new]]));
-  const ofInventory = new Set(changedVariables);
-  const byCauses = new Map<Causes, readonly Origin[]>();
+  const inventoryVariables = new Set(changedVariables);
+  const editsByMask = new Map<Causes, readonly Origin[]>();
   return ({ calls, causes, fellow }) => {
-    // `causes` is a set of bits. `origins` turns it into the edits that may reach the task, each with a kind and a
+    // `causes` is a bit mask. `origins` turns it into the edits that may reach the task, each with a kind and a
     // name.
-    const reaching = memo(byCauses, causes, () => origins.list(causes));
-    if (reaching.length === 0) return [];
+    const reachingEdits = memo(editsByMask, causes, () => origins.list(causes));
+    if (reachingEdits.length === 0) return [];
     const call = latestOf(calls);
     // What the two calls read differently, or all that the call reads if only one side makes it.
-    const read = listDiffering(call)(calls.old ?? call);
-    // Whether the task starts or stops. With a `fellow`, the other side runs it for other items of its loop. That
-    // counts only if the call reads none of the edits.
+    const readNames = listDifferingReads(call)(calls.old ?? call);
+    // A call on only one side usually means that the task starts or stops running. But if it has a `fellow`, the other
+    // side runs the same task for other items of its loop. If such a call reads an edit, then only its item has
+    // changed.
     const startsOrStops =
-      !isOnBothSides(calls) && !(fellow && reaching.some(({ name }) => read.has(name)));
-    // Whether it starts or stops because its task or its host is added or removed.
+      !isOnBothSides(calls) && !(fellow && reachingEdits.some(({ name }) => readNames.has(name)));
+    // Whether the task starts or stops because the task itself is edited, or its host now runs other tasks altogether.
     const comesWithEdit =
-      startsOrStops && !fellow && reaching.some(({ kind }) => kind === 'task' || kind === 'host');
+      startsOrStops &&
+      !fellow &&
+      reachingEdits.some(({ kind }) => kind === 'task' || kind === 'host');
     const isCause = ({ kind, name }: Origin): boolean => {
       if (kind !== 'variable')
-        return pathsByName.get(name)?.some((path) => read.has(path)) === true;
+        return pathsByName.get(name)?.some((path) => readNames.has(path)) === true;
       // The defaults of a role come and go with its tasks, so only variables of the inventory count as causes here.
-      if (comesWithEdit) return read.has(name) && ofInventory.has(name);
+      if (comesWithEdit) return readNames.has(name) && inventoryVariables.has(name);
       // A variable may start or stop a task through a condition, which leaves no trace in the call.
-      return startsOrStops || read.has(name);
+      return startsOrStops || readNames.has(name);
     };
-    return unite(reaching.filter(isCause), ({ name }) => name);
+    return unite(reachingEdits.filter(isCause), ({ name }) => name);
   };
 }
 
 /**
- * The names of the variables, and the real paths of the files, that two calls read differently. Given one call
- * twice, it lists all that this reads.
+ * The names of the variables, and the real paths of the files, that two calls read differently, and always the template
+ * or copied file of `call`. Given one call twice, it lists all that the call reads. The result is cached for each pair
+ * of calls, since many hosts have the same pair.
  */
-const listDiffering = oncePerObject((call: Call) =>
+const listDifferingReads = oncePerObject((call: Call) =>
   oncePerObject((other: Call): ReadonlySet<string> => {
     const ofCall = indexInputs(call);
     const ofOther = call === other ? new Map<string, never>() : indexInputs(other);
@@ -64,7 +71,7 @@ const listDiffering = oncePerObject((call: Call) =>
       ([key]) => ofCall.has(key) !== ofOther.has(key),
     );
     const sources = call.files.flatMap(({ source }) =>
-      source === undefined ? [] : locate(call, source),
+      source === undefined ? [] : realPathOf(call, source),
     );
     return new Set([...differing.flatMap(([, names]) => names), ...sources]);
   }),
@@ -80,12 +87,12 @@ function indexInputs(call: Call): ReadonlyMap<string, readonly string[]> {
   return new Map(
     inputs.map(({ kind, name, text }) => [
       `${kind} ${name}\n${text}`,
-      kind === 'file' ? [locate(call, name)] : name.split(/\W+/),
+      kind === 'file' ? [realPathOf(call, name)] : name.split(/\W+/),
     ]),
   );
 }
 
-function locate({ step }: Call, path: string): string {
+function realPathOf({ step }: Call, path: string): string {
   const { files, root } = step.run.interpreter.project;
   return files.system.realPath(resolve(root, path));
 }

@@ -1,6 +1,8 @@
 /**
- * Makes the entries that say "may change" for what was not compared: changed files that cannot be read, such as
- * vaults; playbooks that cannot be read; and the hosts that a limit on the work has left out.
+ * Makes the entries of a review that say "may change" for what was not compared: changed files that cannot be read,
+ * playbooks that cannot be read, and the hosts that a limit on the work has left out. An edited vault without a
+ * password gives the reason "`group_vars/web/vault.yml` has changed, and cannot be read", with the hosts that may use
+ * it.
  */
 import { listUnreadPlaybooks } from '../../../analysis/catalog/catalog.js';
 import { scanReadsOfHosts } from '../../../analysis/catalog/host-words.js';
@@ -37,12 +39,13 @@ export function listUnreadChanges(
     ...change,
     hosts: inHostOrder(
       side,
+      // `otherHost` is a placeholder for the hosts that the inventory lacks.
       change.hosts.filter((host) => host !== otherHost),
     ),
   }));
 }
 
-/** One entry stands for all tasks of an inventory. */
+/** The one entry for an inventory whose tasks were not compared at all, because it is broken or missing on one side. */
 export function describeUncomparedTasks({ cause, file, hosts }: UncomparedTasks): CallChange {
   const { name } = file;
   const reason =
@@ -53,15 +56,15 @@ export function describeUncomparedTasks({ cause, file, hosts }: UncomparedTasks)
 }
 
 /**
- * One entry for each changed file of variables that a side cannot read (`hidden`). It may change each host that loads
- * it, reads it through `hostvars`, or has a task that it may reach.
+ * One entry for each changed file of variables that a side cannot read (`hidden`). The file may change each host that
+ * loads it, reads it through `hostvars`, or has a task that may read one of its variables.
  */
 function listUnreadFiles(
   side: PlaySide,
   edits: Edits,
   { differences, hiddenCauses }: CatalogDiff,
 ): readonly CallChange[] {
-  const { findFile } = openHiddenFiles(edits);
+  const { findFile: findUnreadFile } = openHiddenFiles(edits);
   return edits.files
     .filter(({ hidden }) => hidden)
     .map(({ name, paths, listHosts, users }) => {
@@ -72,11 +75,12 @@ function listUnreadFiles(
         ...listHosts(),
         // `hostvars` lacks the variables of a file that only plays load.
         ...(users.every(isPlay) ? [] : listHostvarsReaders(side)),
-        // The hosts of the tasks that were not evaluated because of this file, and then of those whose calls differ
-        // through it.
+        // The hosts of the tasks that were not evaluated, because the changed variables that they read (`causes`)
+        // include one of this file.
         ...[...hiddenCauses].flatMap(([causes, hostsOfTasks]) =>
-          findFile(causes) === name ? [...hostsOfTasks] : [],
+          findUnreadFile(causes) === name ? [...hostsOfTasks] : [],
         ),
+        // The hosts with a task that may only look different because this file is unread.
         ...differences.flatMap(({ hiddenBy, host }) => (hiddenBy === name ? host : [])),
       ];
       return toEntry({ kind, ...mayChange, span, name, reason, hosts });
@@ -91,6 +95,7 @@ function listUnreadPlaybookChanges(
 ): readonly CallChange[] {
   const hosts = side.inventory.listHosts().filter((host) => edits.hosts.has(host));
   const unread = hosts.length === 0 ? [] : listUnreadPlaybooks(catalogs.new);
+  // A `gap` says what could not be read. Valid YAML of the wrong shape does not count, since Ansible runs none of it.
   const [first, ...others] = unread.map(({ gap }) => gap).filter((gap) => !hasWrongShape(gap));
   if (first === undefined) return [];
   const more = others.length === 0 ? '' : `; so may ${someNames(namesOf(others))}`;
@@ -112,7 +117,7 @@ const limitReasons: Readonly<Record<WorkLimit | 'unasked', string>> = {
 };
 
 /** For the limits that only `--fail-on` has: whether it has still checked the hosts that were left out. */
-const ofGate: Partial<Record<WorkLimit, 'checked' | 'gave up'>> = {
+const gateOutcomes: Partial<Record<WorkLimit, 'checked' | 'gave up'>> = {
   shown: 'checked',
   gate: 'gave up',
 };
@@ -122,20 +127,21 @@ const ofGate: Partial<Record<WorkLimit, 'checked' | 'gave up'>> = {
  * through a lookup which may read any variable.
  */
 function listLimits({ leftOut, lookupReaders, work }: CatalogDiff): readonly CallChange[] {
-  const ofWork = Array.from(leftOut, ([limit, { step, hosts }]) =>
+  const limitEntries = Array.from(leftOut, ([limit, { step, hosts }]) =>
     toEntry({
       kind: 'unread',
       status: 'may change',
-      why: { kind: 'over limit', gate: ofGate[limit] },
+      why: { kind: 'over limit', gate: gateOutcomes[limit] },
       span: step.node,
       reason: limitReasons[limit === 'calls' && work.limit === 'unasked' ? 'unasked' : limit],
       hosts: [...hosts],
     }),
   );
+  // Both maps give some `step` of an affected playbook, which only serves as the place of the entry.
   const [step] = lookupReaders.values();
-  if (step === undefined) return ofWork;
+  if (step === undefined) return limitEntries;
   const hosts = [...lookupReaders.keys()];
-  return [...ofWork, toUnreadChange({ span: step.node, reason: lookupReason, hosts })];
+  return [...limitEntries, toUnreadChange({ span: step.node, reason: lookupReason, hosts })];
 }
 
 function isVaultFile(side: PlaySide, path: string): boolean {
@@ -147,19 +153,22 @@ function isSetByAnsible(name: string): boolean {
   return name === 'group_names' || name.startsWith('ansible_') || name.startsWith('inventory_');
 }
 
-/** The hosts of the plays that read a variable of another host, and not just its facts. */
+/**
+ * The hosts of the plays that read a variable of another host, and not just its facts. If a file in `group_vars` or
+ * `host_vars` has such a read, all hosts count.
+ */
 const listHostvarsReaders = oncePerObject((side: PlaySide): readonly string[] => {
   const plays = side.plays();
-  const reads = (text: string): boolean =>
+  const readsHostvars = (text: string): boolean =>
     scanReadsOfHosts(text).some((read) => read.kind === 'any name' || !isSetByAnsible(read.name));
   const isInInventory = [...side.inventory.varsFiles.values()].some(({ vars }) =>
-    reads(vars.source.text),
+    readsHostvars(vars.source.text),
   );
   return isInInventory
     ? side.inventory.listHosts()
     : listReachedHosts(
         side,
         plays,
-        plays.project.plays.filter(createTextTest(plays.project, reads)),
+        plays.project.plays.filter(createTextTest(plays.project, readsHostvars)),
       );
 });

@@ -1,8 +1,15 @@
 /**
- * Says what has become of each changed variable and file in the comparison of tasks: it made a call differ, its readers
- * were skipped, it was overridden, or nothing read it. By these *findings*, the ledger explains the edits that the
- * review does not show. Each variable and file is a *cause*, and a set of causes is a bit mask. A *visit* is one host
- * at a task that a cause reaches.
+ * Says what has become of each changed variable and file in the comparison of tasks, so that a review can explain an
+ * edit that shows up nowhere. If `port` is edited, the *finding* for it is one of these:
+ *
+ * - `differs`: the review shows a difference for it.
+ * - `unread`: no task reads it.
+ * - `skipped`: every host skips the tasks that read it.
+ * - `overridden`: the tasks that read it get a value from a file that is not edited.
+ * - `equal`: the tasks that read it do the same as before.
+ *
+ * `Causes` is a set of changed variables and files as a bit mask, and `origins` lists what the bits stand for. A
+ * *visit* is one host at a task that may read one of them.
  */
 import { resolve } from 'node:path';
 import type { Call } from '../../../analysis/catalog/model.js';
@@ -27,6 +34,11 @@ import { findingOf, judgeVisits, listVisits, isRunAt, type Visit } from './visit
  */
 const maxAskedReaders = 5000;
 
+/**
+ * Gives the findings for the variables, and then those for the files, which depend on them. `renderings` maps each
+ * followed template to the text that it has rendered. `changes` are those that the review shows for the inventory and
+ * for the variables of plays.
+ */
 export function followCauses(
   sides: Both<PlaySide>,
   edits: Edits,
@@ -35,8 +47,9 @@ export function followCauses(
 ): Pick<Evidence, 'variables' | 'files' | 'renderings'> {
   const { origins } = edits;
   // A cause that the comparison has not followed to its end counts as one that makes a difference.
-  const differing =
+  const differingCauses =
     findUnfollowed(compared, origins) | unionOf(compared.differences.map(({ causes }) => causes));
+  /** The hosts and tasks that any of these causes reaches. */
   const visitsOf = (causes: Causes): Both<readonly Visit[]> =>
     mapBoth(compared.reached, (byStep, key) =>
       [...byStep.keys()].flatMap((step) => {
@@ -48,23 +61,26 @@ export function followCauses(
             );
       }),
     );
-  const select = (kinds: readonly Origin['kind'][], name: string): Causes =>
+  const causesNamed = (kinds: readonly Origin['kind'][], name: string): Causes =>
     origins.select((origin) => kinds.includes(origin.kind) && origin.name === name);
   const editedPaths = new Set(edits.files.flatMap(({ paths }) => [paths.old, paths.new]));
-  const hasHosts = areHostsKnown(sides.new);
+  const hasRealHosts = areHostsKnown(sides.new);
+
   // If the hosts are made up, a changed value in the inventory does not prove that anything reads it: a made-up host
   // gets each value of its group, even if it runs none of the roles that read it. Such variables are followed below.
-  const unproven = new Set(hasHosts ? [] : edits.changedVariables);
-  const shown = [
-    ...changes.flatMap(listVariableNames).filter((name) => !unproven.has(name)),
-    ...origins.list(differing).flatMap(({ kind, name }) => (kind === 'variable' ? name : [])),
+  const unprovenNames = new Set(hasRealHosts ? [] : edits.changedVariables);
+  const shownNames = [
+    ...changes.flatMap(listVariableNames).filter((name) => !unprovenNames.has(name)),
+    ...origins.list(differingCauses).flatMap(({ kind, name }) => (kind === 'variable' ? name : [])),
   ];
-  // A variable that the review shows `differs`. Each other changed variable is followed to its readers.
-  const variables = new Map(shown.map((name) => [name, findingOf('differs')]));
+  // The variables that the review shows get `differs`. `memo` leaves these alone, and follows each other changed
+  // variable to its readers.
+  const variables = new Map(shownNames.map((name) => [name, findingOf('differs')]));
   for (const { name } of origins.list(origins.select(({ kind }) => kind === 'variable')))
     memo(variables, name, () =>
-      followVariable(sides, name, visitsOf(select(['variable'], name)), editedPaths),
+      followVariable(sides, name, visitsOf(causesNamed(['variable'], name)), editedPaths),
     );
+
   const shownPaths = new Set(
     changes.flatMap(({ old, new: current }) => [
       old?.span?.source.path,
@@ -75,17 +91,17 @@ export function followCauses(
   const renderings = mapBoth(sides, () => new Map<string, string>());
   for (const file of edits.files) {
     // A `near file` or `far file` is the same file, where it only fits a name that a task computes.
-    const causes = select(['file', 'near file', 'far file'], file.name);
+    const causes = causesNamed(['file', 'near file', 'far file'], file.name);
     const paths = [file.paths.old, file.paths.new];
     const isShown =
-      (causes & differing) !== 0n ||
+      (causes & differingCauses) !== 0n ||
       paths.some((path) => shownPaths.has(path)) ||
       setsDifferingVariable(sides, file, variables);
-    // A file that the review shows needs no following. The exception is a template if the hosts are made up: the ledger
-    // then needs its `renderings`, to find the edited lines that were never rendered.
-    const isFollowed = !isShown || (!hasHosts && file.kind === 'content');
+    // A file that the review shows needs no following. The exception is a template (`content`) if the hosts are made
+    // up: its `renderings` then serve to find the edited lines that were never rendered.
+    const isFollowed = !isShown || (!hasRealHosts && file.kind === 'content');
     const followed = isFollowed
-      ? followFile(sides, file, visitsOf(select(['file'], file.name)), renderings)
+      ? followFile(sides, file, visitsOf(causesNamed(['file'], file.name)), renderings)
       : undefined;
     const finding = isShown ? findingOf('differs') : followed;
     if (finding) for (const path of paths) files.set(path, finding);
@@ -100,11 +116,11 @@ function followVariable(
   visits: Both<readonly Visit[]>,
   editedPaths: ReadonlySet<string>,
 ): Finding {
-  const all = concatBoth(visits);
-  if (all.length === 0) return findingOf('unread');
-  const finding = judgeVisits(all);
+  const allVisits = concatBoth(visits);
+  if (allVisits.length === 0) return findingOf('unread');
+  const finding = judgeVisits(allVisits);
   /** Whether a task that runs may get the value from an edited file. */
-  const mayWin = (['new', 'old'] as const).some((key) => {
+  const mayGetEditedValue = (['new', 'old'] as const).some((key) => {
     const isEdited: (node: Node) => boolean = oncePerObject(
       (node: Node) =>
         editedPaths.has(realPathOn(sides[key], node.source.path)) || listParts(node).some(isEdited),
@@ -115,10 +131,12 @@ function followVariable(
       return values?.some((node) => node === undefined || isEdited(node)) ?? true;
     });
   });
-  return finding.stage === 'equal' && !mayWin ? { ...finding, stage: 'overridden' } : finding;
+  return finding.stage === 'equal' && !mayGetEditedValue
+    ? { ...finding, stage: 'overridden' }
+    : finding;
 }
 
-/** Whether a file sets a variable that causes a difference. The ledger cannot find that out for an encrypted file. */
+/** Whether a file sets a variable that causes a difference. Later steps cannot find that out for an encrypted file. */
 function setsDifferingVariable(
   sides: Both<PlaySide>,
   { hasVariables, paths }: EditedFile,
@@ -154,8 +172,8 @@ function followFile(
     );
     if (texts.length > 0) renderings[key].set(paths[key], [...new Set(texts)].join('\n'));
   }
-  const all = concatBoth(visits);
-  return all.length === 0 ? undefined : judgeVisits(all);
+  const allVisits = concatBoth(visits);
+  return allVisits.length === 0 ? undefined : judgeVisits(allVisits);
 }
 
 /** The known text of a rendered file, with every branch that only a run decides. */
@@ -164,6 +182,7 @@ function textOf(segments: readonly Segment[]): string {
     .map((segment) => {
       if (segment.kind === 'open')
         return segment.branches.map((branch) => textOf(branch.segments)).join('');
+      // A `hole` is a value that is not known.
       return segment.kind === 'hole' ? '' : segment.text;
     })
     .join('');

@@ -1,6 +1,7 @@
 /**
- * Pairs the items of an edited loop. Their places say little once an item is added or dropped, so two calls are one
- * item only if they agree in the arguments that the edit keeps:
+ * Decides which old item of an edited loop has become which new one. Positions say little once an item is added or
+ * dropped. So two items are the same only if they have the same name, or agree in the arguments that the edit keeps, as
+ * the owner here:
  *
  *     /srv/old        root
  *     /srv/mail/data  postfix   →   /srv/mail  postfix
@@ -8,6 +9,9 @@
  *
  * Any other items count as removed and added, which is never wrong. Each of these gets a *fellow*: an item of the same
  * task on the other side, which shows that the task itself remains.
+ *
+ * A `Call` is a task on one host for one item, with its evaluated arguments. A `PlacedCall` adds its place in the
+ * playbook.
  */
 import type { Call } from '../../../analysis/catalog/model.js';
 import type { Digests } from '../../../analysis/host-files/digests.js';
@@ -31,20 +35,20 @@ import { splitBy } from '../../model/lists.js';
 
 type Items = Both<readonly PlacedCall[]>;
 
-/** Corrects `pairs`, which has found out which tasks are the same, but may have joined any of their items. */
+/** Corrects `pairs`, which match the right old and new tasks, but may match the wrong items of their loops. */
 export function pairItems(
   comparer: CallComparer,
   calls: Items,
   pairs: readonly CallPair[],
 ): readonly CallPair[] {
   const paired = pairs.filter(isOnBothSides);
-  const edited = paired.filter(
+  const editedPairs = paired.filter(
     ({ old, new: current }) =>
       isInLoop(old.call.step) &&
       isInLoop(current.call.step) &&
       comparer.digestOf(old.call) !== comparer.digestOf(current.call),
   );
-  if (edited.length === 0) return pairs;
+  if (editedPairs.length === 0) return pairs;
   // Maps each paired call to its counterpart, in both directions.
   const partners = new Map<PlacedCall, PlacedCall>();
   const join = (pair: Both<PlacedCall>): void =>
@@ -52,28 +56,32 @@ export function pairItems(
   paired.forEach(join);
   const byTask = mapBoth(calls, (list) => groupedBy(list, taskOf));
   const fellows = new Map<PlacedCall, Call>();
-  for (const ofTask of splitBy(edited, (pair) => taskOf(pair.new))) {
-    const [first] = ofTask;
+  for (const pairsOfTask of splitBy(editedPairs, (pair) => taskOf(pair.new))) {
+    const [firstPair] = pairsOfTask;
     // If the items come from several old tasks, their pairs stay.
-    if (ofTask.some(({ old }) => taskOf(old) !== taskOf(first.old))) continue;
-    const all: Items = mapBoth(first, (placed, key) => byTask[key].get(taskOf(placed)) ?? []);
-    for (const placed of ofTask.flatMap(listPresent)) partners.delete(placed);
+    if (pairsOfTask.some(({ old }) => taskOf(old) !== taskOf(firstPair.old))) continue;
+    const allItems: Items = mapBoth(
+      firstPair,
+      (placed, key) => byTask[key].get(taskOf(placed)) ?? [],
+    );
+    for (const placed of pairsOfTask.flatMap(listPresent)) partners.delete(placed);
     // The pairs of this task are made anew: by the subject, such as `dest`; by the item; and by the other arguments.
-    const listFree = (): Items =>
-      mapBoth(all, (items) => items.filter((placed) => !partners.has(placed)));
+    const listUnpaired = (): Items =>
+      mapBoth(allItems, (items) => items.filter((placed) => !partners.has(placed)));
     for (const nameOf of [subjectOf, ({ item }: Call) => item])
-      pairByName(comparer.digests, listFree(), nameOf).forEach(join);
+      pairByName(comparer.digests, listUnpaired(), nameOf).forEach(join);
     // The first turn pairs the items whose arguments are all equal, and that differ only in what a run decides. With
     // these out of the way, fewer arguments count as kept, and the second turn pairs the edited items.
     for (let turn = 0; turn < 2; turn++)
-      pairByArguments(comparer.digests, listFree(), all).forEach(join);
-    const free = listFree();
+      pairByArguments(comparer.digests, listUnpaired(), allItems).forEach(join);
+    const unpaired = listUnpaired();
     for (const key of sideKeys) {
-      const others = all[otherOf(key)];
+      const itemsOfOtherSide = allItems[otherOf(key)];
+      // The best fellow is an item that only a run knows, since it may be the same item. Otherwise any will do.
       const fellow =
-        others.find((placed) => !partners.has(placed) && mayBeAnyItem(placed.call)) ??
-        first[otherOf(key)];
-      for (const placed of free[key]) fellows.set(placed, fellow.call);
+        itemsOfOtherSide.find((placed) => !partners.has(placed) && mayBeAnyItem(placed.call)) ??
+        firstPair[otherOf(key)];
+      for (const placed of unpaired[key]) fellows.set(placed, fellow.call);
     }
   }
   return [
@@ -88,7 +96,10 @@ export function pairItems(
   ];
 }
 
-/** Whether a call stands for items that only a run knows, and so may be one that the other side has. */
+/**
+ * Whether a call stands for items that only a run knows, and so may be one that the other side has. Either its loop
+ * could not be evaluated, or its subject, such as `dest`, has only unknown parts (holes).
+ */
 export function mayBeAnyItem(call: Call): boolean {
   const subject = segmentsOf(subjectOf(call));
   return hasCondition(call, 'loop') || subject?.every(({ kind }) => kind === 'hole') === true;
@@ -130,10 +141,14 @@ function pairByName(
 }
 
 /**
- * Pairs the items that agree in the *kept* arguments: those of which both sides have one same value. `all` also has the
- * items that are paired already.
+ * Pairs the items that agree in the *kept* arguments. An argument is kept if some old and some new item have the same
+ * value for it. `allItems` also has the items that are paired already.
  */
-function pairByArguments(digests: Digests, items: Items, all: Items): readonly Both<PlacedCall>[] {
+function pairByArguments(
+  digests: Digests,
+  items: Items,
+  allItems: Items,
+): readonly Both<PlacedCall>[] {
   const valueOf = (call: Call, name: string): string => {
     const argument = partsOfCall(call).args.get(name);
     return argument ? digestArgument(digests, argument) : '';
@@ -152,7 +167,7 @@ function pairByArguments(digests: Digests, items: Items, all: Items): readonly B
   if (groups.length > 1 || names.size - kept.length < 2) return groups.flat();
   // Otherwise only an item that keeps its position in the loop is the same.
   const places = new Map(
-    [all.old, all.new].flatMap((list) => list.map((placed, index) => [placed, index])),
+    [allItems.old, allItems.new].flatMap((list) => list.map((placed, index) => [placed, index])),
   );
   return groups.flat().filter((pair) => places.get(pair.old) === places.get(pair.new));
 }

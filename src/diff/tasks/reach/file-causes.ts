@@ -1,8 +1,10 @@
 /**
- * Makes a changed file a cause for the tasks that may read it. Each way to read it is a *word*, to which the cause is
- * added. For `roles/web/files/keys/ann.pub`, these are:
+ * Links a changed file to the tasks that may read it, so that `diff` evaluates them.
  *
- * - its path, for `src: keys/ann.pub`;
+ * Elsewhere, each task is given a list of *words*, which are keys for what it may read. This file registers the changed
+ * file under each word that could mean it. For `roles/web/files/keys/ann.pub`, these are:
+ *
+ * - the word for its path, which a task with `src: keys/ann.pub` has;
  * - *near* words, for a computed name such as `keys/{{ item }}.pub` in the same role;
  * - *far* words, for a computed name that may lead there from another role.
  */
@@ -24,6 +26,10 @@ interface ReachingFile extends Pick<FileUse, 'kind' | 'role'> {
   readonly name: string;
 }
 
+/**
+ * `origins.add` registers the file as a part of the change, and `spread.addWord` records that this part affects all
+ * readers of a word.
+ */
 export function addFile(
   sides: Both<PlaySide>,
   origins: Origins,
@@ -32,9 +38,11 @@ export function addFile(
 ): void {
   for (const path of [paths.old, paths.new])
     spread.addWord(wordOfPath(path), origins.add({ kind: 'file', name, role }));
+  // Computed names are only followed to `content`, which is a file that tasks copy or render.
   if (kind !== 'content') return;
   const { project, identify } = sides.new;
   const path = paths.new || paths.old;
+  // `identify` gives the path below the root of the project, so a file in the root has the one folder `.`.
   const folders = dirname(identify(path)).split('/');
   // Ansible looks for a relative name in roles, in `files` and `templates`, and beside the playbook.
   const isSearched =
@@ -51,8 +59,9 @@ export function addFile(
 }
 
 /**
- * For a file in a folder that Ansible does not search: the words of those `folders` of its path with which a relative
- * name may start. They are the ones beside or above a playbook or an inventory.
+ * The words for a file in a folder that Ansible does not search. A task can only reach `deploy/certs/a.pem` by naming a
+ * folder of that path, as in `certs/{{ name }}.pem`. Such a name starts with a folder whose parent holds, at any depth,
+ * the root, a playbook or an inventory, so each of those `folders` gets a word.
  */
 function listFolderWords(project: Project, folders: readonly string[]): readonly string[] {
   const starts = [project.root, ...listLoadedParents(project)];
