@@ -1,6 +1,7 @@
 /**
- * Lists the changed files that a play or the inventory uses, and that the comparison of the inventories has not covered, such as
- * a role's template. Each gets the hosts that it may change. `covered-files.ts` later drops those that the tasks cover.
+ * Lists the changed files that are in use, but whose effect the comparison of the inventories does not show. For an
+ * edit of `roles/web/templates/nginx.conf.j2`, the result has that file, its role, and the hosts of the plays with that
+ * role. If tasks are compared too, `covered-files.ts` later drops the files whose effect the tasks show.
  */
 import { isPlay, type FileUser } from '../../analysis/file-users/file-users.js';
 import { once, oncePerObject } from '../../base/data/memo.js';
@@ -18,57 +19,58 @@ export function listNotCompared(
   sides: Both<PlaySide>,
   files: readonly ChangedFile[],
 ): readonly UncomparedFile[] {
-  const show = (path: string): string => nameOn(sides.new, path);
+  const toDisplayName = (path: string): string => nameOn(sides.new, path);
   const stillNamed = once(() => listStillNamed(sides));
   return files
     .flatMap((file): UncomparedFile | [] => {
       const paths = mapBoth(file, (path, key) => (existsOn(sides[key], path) ? path : undefined));
+      // A removed file is looked up on the old side, and any other on the new one.
       const key = paths.new === undefined ? 'old' : 'new';
-      const edit = { file: show(file[key]), action: actionOf(paths.old, paths.new) };
+      const edit = { file: toDisplayName(file[key]), action: actionOf(paths.old, paths.new) };
+      // A source of the inventory that was not read, such as a script, may change any host.
       if (sides[key].unreadSources.includes(file[key]))
         return { ...edit, kind: 'source', hosts: sides.new.inventory.listHosts() };
-      // The *users* of the file, by side. Each is a play, the hosts of a variables file, or all hosts.
-      const reaches = findReaches(sides, file, key);
-      const [first] = reaches;
-      // Nothing uses the file, or only its comments and layout differ. Those do count in `content`, which tasks copy or
-      // render.
-      if (first === undefined || (first.kind !== 'content' && haveSameMeaning(sides, file)))
-        return [];
+      // A *user* of the file is a play, the group or host whose variables the file holds, or `all`. `usesBySide` has
+      // the users on the side `key`, and for a former playbook also those on the old side.
+      const usesBySide = findReaches(sides, file, key);
+      const [mainUse] = usesBySide;
+      if (mainUse === undefined) return [];
+      // An edit of comments and layout only counts in a file that tasks copy or render, which has the kind `content`.
+      if (mainUse.kind !== 'content' && haveSameMeaning(sides, file)) return [];
       // True for a removed variables file that a play still loads.
       const isStillNamed =
         key === 'old' &&
-        first.kind === 'variables' &&
+        mainUse.kind === 'variables' &&
         stillNamed().has(realPathOn(sides.old, file.old));
-      // The files of services are compared with the inventory. That covers every user but a play of a playbook.
+      // The comparison of the inventories includes the files of their services. Such a file is therefore covered for
+      // every user, except for a play that is written in a playbook.
       const isCovered = ({ key: side }: SideUsers, user: FileUser): boolean => {
         const path = realPathOn(sides[side], file[side]);
         const isOfInventory = !isPlay(user) || user.service !== undefined;
         return isOfInventory && listServiceFiles(sides[side]).has(path) && !isStillNamed;
       };
-      const uncovered = reaches.flatMap((reach) =>
-        reach.users.flatMap((user) => (isCovered(reach, user) ? [] : { reach, user })),
+      const uncovered = usesBySide.flatMap((use) =>
+        use.users.flatMap((user) => (isCovered(use, user) ? [] : { use, user })),
       );
       // The hosts are listed lazily, because that means following all earlier plays. Most files are later found to be
       // covered by the tasks, and never need them.
       const listHosts = once(() =>
         sortHosts(
           sides.new,
-          uncovered.flatMap(({ reach, user }) =>
-            listReachedHosts(sides[reach.key], reach.plays, [user]),
-          ),
+          uncovered.flatMap(({ use, user }) => listReachedHosts(sides[use.key], use.plays, [user])),
         ),
       );
-      const isPartlyCovered = uncovered.length < reaches.flatMap(({ users }) => users).length;
+      const isPartlyCovered = uncovered.length < usesBySide.flatMap(({ users }) => users).length;
       if (isPartlyCovered && listHosts().length === 0) return [];
-      // If no play is known to use the role of the file, it may still be one that Ansible does not find, or be used by
-      // such a role.
-      const reason = first.role && explainNamesake(first.plays.project, first.role);
+      // If no play is known to use the file's role, a play may still mean it by a name that Ansible does not find, or
+      // such an unfound role may use it.
+      const reason = mainUse.role && explainNamesake(mainUse.plays.project, mainUse.role);
       return {
         ...edit,
         ...(reason && { reason, isUncertain: true }),
-        kind: first.kind,
-        role: first.role && show(first.role),
-        namedIn: first.namedIn && show(first.namedIn),
+        kind: mainUse.kind,
+        role: mainUse.role && toDisplayName(mainUse.role),
+        namedIn: mainUse.namedIn && toDisplayName(mainUse.namedIn),
         get hosts() {
           return listHosts();
         },
@@ -82,7 +84,7 @@ export function listNotCompared(
 const listServiceFiles = oncePerObject(
   ({ side, files: { system } }: PlaySide): ReadonlySet<string> => {
     const templates = [...(side.templates?.values() ?? [])];
-    const maps = [
+    const fileMaps = [
       ...templates.flatMap(({ included }) => included ?? []),
       ...[...(side.serviceTasks?.values() ?? [])].flatMap(({ roles, files }) => [
         files,
@@ -90,7 +92,7 @@ const listServiceFiles = oncePerObject(
       ]),
     ];
     return new Set(
-      [...templates, ...maps.flatMap((files) => [...files.values()])].flatMap((file) =>
+      [...templates, ...fileMaps.flatMap((files) => [...files.values()])].flatMap((file) =>
         file ? system.realPath(file.source.path) : [],
       ),
     );

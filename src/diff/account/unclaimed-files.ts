@@ -43,27 +43,32 @@ export function claimOnly(paths: Iterable<string> | undefined, changed: readonly
   return { all, claimed, unclaimed: all.filter((file) => !claimed.has(file.new)) };
 }
 
+/** Decides for each changed file whether the inventory claims it. */
 export function findClaims(
   sides: Both<PlaySide>,
   { all, owners, differing, reachable }: ChangedFiles,
 ): Claims {
-  const listUsers = (file: ChangedFile): ReturnType<typeof findReaches> =>
+  // A use has the `users` of a file on one side: plays, or the groups and hosts whose variables the file holds.
+  const listUses = (file: ChangedFile): ReturnType<typeof findReaches> =>
     findReaches(sides, file, existsOn(sides.new, file.new) ? 'new' : 'old');
-  const isSource = (file: ChangedFile): boolean =>
+  const isUnreadSource = (file: ChangedFile): boolean =>
     sides.old.unreadSources.includes(file.old) || sides.new.unreadSources.includes(file.new);
-  // A file that may be used is `reached` if it is a source that was not read, or if a play or host is known to use it.
-  const reached = new Set(reachable.filter((file) => isSource(file) || listUsers(file).length > 0));
-  const unloaded = listUnloaded(sides, owners);
+  // A source of the inventory that was not read, such as a script, counts as used.
+  const used = new Set(
+    reachable.filter((file) => isUnreadSource(file) || listUses(file).length > 0),
+  );
+  const unloadedVarsFiles = listUnloadedVarsFiles(sides, owners);
   const isNamedByPlay = (file: ChangedFile): boolean =>
-    listUsers(file).some(({ users }) => users.some(isPlay));
-  // Two kinds of files are unclaimed: those outside the inventory that are not reached, and the variables files that
-  // nothing loads. All others are claimed.
+    listUses(file).some(({ users }) => users.some(isPlay));
+  // Two kinds of files are unclaimed, and all others are claimed.
   const unclaimed = new Set([
-    ...differing.filter((file) => !reached.has(file)),
+    // The files that the comparison of the inventory does not cover, and that nothing uses.
+    ...differing.filter((file) => !used.has(file)),
+    // The files in `group_vars` and `host_vars` that Ansible does not load, and that no play names either.
     ...all.filter(
       (file) =>
-        (unloaded.has(file.old) || unloaded.has(file.new)) &&
-        !reached.has(file) &&
+        (unloadedVarsFiles.has(file.old) || unloadedVarsFiles.has(file.new)) &&
+        !used.has(file) &&
         !isNamedByPlay(file),
     ),
   ]);
@@ -75,9 +80,9 @@ export function findClaims(
 }
 
 /**
- * Gives up the claim to the *unpicked* files, which only fit a computed name such as `{{ os }}.yml`, and which no host
- * gets. `unpicked` has their real paths. The `evidence`, which records what the comparison of tasks has seen, loses
- * them too.
+ * Gives up the claim to the *unpicked* files. Such a file counted as used because it fits a computed name, as in
+ * `include_vars: "{{ os }}.yml"`, but no host has turned out to get it. `unpicked` has the real paths. The files are
+ * also taken out of `evidence`, the record of what the comparison of tasks has seen.
  */
 export function withoutUnpicked(
   sides: Both<PlaySide>,
@@ -102,20 +107,26 @@ export function withoutUnpicked(
 }
 
 /** The real paths of the variables files that no side loads. A file counts as loaded if any link to it is. */
-function listUnloaded(sides: Both<PlaySide>, owners: readonly OwnerFiles[]): ReadonlySet<string> {
-  const listTargets = ({ paths }: OwnerFiles): readonly string[] =>
+function listUnloadedVarsFiles(
+  sides: Both<PlaySide>,
+  owners: readonly OwnerFiles[],
+): ReadonlySet<string> {
+  const listRealPaths = ({ paths }: OwnerFiles): readonly string[] =>
     sideKeys.flatMap((key) => paths[key].map((path) => realPathOn(sides[key], path)));
-  const loaded = new Set(owners.filter((files) => isLoaded(sides, files)).flatMap(listTargets));
-  return new Set(owners.flatMap(listTargets).filter((path) => !loaded.has(path)));
+  const loaded = new Set(owners.filter((files) => isLoaded(sides, files)).flatMap(listRealPaths));
+  return new Set(owners.flatMap(listRealPaths).filter((path) => !loaded.has(path)));
 }
 
-/** Whether a side has the group or host, or a play may create it, and the side reads the folder of its files. */
+/**
+ * Whether Ansible loads the files of one `owner`, which is a group or host. Some side must have the owner, or have a
+ * play that may create it. That side must also read the `group_vars` or `host_vars` (`kind`) in the folder `parent`.
+ */
 function isLoaded(
   sides: Both<PlaySide>,
-  { kind, owner, parent, side: finder }: OwnerFiles,
+  { kind, owner, parent, side: sideOfFiles }: OwnerFiles,
 ): boolean {
   // The same path within the project, whichever side or copy it is on.
-  const identity = finder.identify(join(parent, kind, owner));
+  const identity = sideOfFiles.identify(join(parent, kind, owner));
   return [sides.new, sides.old].some(
     (side) =>
       mayExist(side, { kind, owner }) &&
@@ -125,7 +136,7 @@ function isLoaded(
   );
 }
 
-/** Without the files in `group_vars` and `host_vars` that nothing loads, such as those of another environment. */
+/** The changed files of each group and host, without those that nothing uses, as in another environment. */
 export function listClaimedOwners(
   sides: Both<PlaySide>,
   { owners }: ChangedFiles,

@@ -1,8 +1,9 @@
 /**
- * The last step of `diff`, which runs once for all inventories. It makes sure that no part of the change passes in
- * silence. A changed file that no inventory has compared is named or counted. If tasks are compared, each single edit
- * must be shown in the review or known to be harmless. Whatever remains becomes a *doubt*, a line that says what was
- * not checked.
+ * Makes sure that the review of `diff` passes over no part of a change in silence. This last step runs once for all
+ * inventories, and returns *doubts*: lines that say what was not checked. For example:
+ * - A changed file that no inventory or play is known to use is listed by its name, or only counted.
+ * - If tasks are compared, an edited argument that no entry shows, and that is not known to be harmless, is reported as
+ *   unexplained.
  */
 import { listMissing } from '../../analysis/search/project-gaps.js';
 import type { Project } from '../../analysis/playbooks/model.js';
@@ -49,8 +50,8 @@ export interface FileCoverage<Result = Comparison> {
 
 /**
  * Returns what none of the inventories has said about the change. `hosts` are those that a file without a known use may
- * reach. To *name* a file is to list it in the review as a whole. There are three steps, and each skips the files that an
- * earlier one has named:
+ * reach. To *name* a file is to list it in the review as a whole. There are three steps, and each skips the files that
+ * an earlier step has named:
  * 1. Name the files whose effect no comparison can see, such as those of a role that is not found.
  * 2. Name or count the other files that no inventory claims.
  * 3. If tasks are compared, check each single edit in the remaining files.
@@ -68,17 +69,18 @@ export function accountForChange(
   const listProjects = once(() => openProjects(system, coverages));
   const claimed = listClaimed(coverages);
   // The changed files that no inventory is known to use.
-  const unclaimed = distinct(coverages.flatMap(({ claims }) => claims.unclaimed)).filter(
+  const unclaimed = distinctFiles(coverages.flatMap(({ claims }) => claims.unclaimed)).filter(
     (file) => !claimed.has(file.new),
   );
-  // The inventories whose tasks were compared.
-  const withTasks = coverages.filter(({ evidence }) => evidence !== undefined);
-  const changed = distinct([...withTasks.flatMap(({ claims }) => claims.all), ...unclaimed]);
-  // This gives the projects of all inventories, as `listProjects` does. But if the tasks of every inventory were
-  // compared, it takes the projects that those comparisons have opened.
+  const withComparedTasks = coverages.filter(({ evidence }) => evidence !== undefined);
+  const changed = distinctFiles([
+    ...withComparedTasks.flatMap(({ claims }) => claims.all),
+    ...unclaimed,
+  ]);
+  // Opening a project is slow, so the open ones are reused if the tasks of every inventory were compared.
   const reuseOrListProjects = (): readonly Project[] =>
-    withTasks.length === coverages.length
-      ? withTasks.flatMap(({ evidence }) => evidence?.projects.new ?? [])
+    withComparedTasks.length === coverages.length
+      ? withComparedTasks.flatMap(({ evidence }) => evidence?.projects.new ?? [])
       : listProjects();
   const namedByInventories = new Set(
     coverages.flatMap(({ comparison }) => (comparison ? listWholeFiles(comparison) : [])),
@@ -87,30 +89,30 @@ export function accountForChange(
   // `ansible.cfg` refers to, and those whose executable bit changes.
   const search = { files, hosts, claimed, listProjects: reuseOrListProjects };
   const ofSettingsAndModes = listUnseenEdits({ files, coverages, unclaimed, listProjects, hosts });
-  const filesOfStep1 = [...listUnfoundFiles(changed, search), ...ofSettingsAndModes].filter(
+  const invisibleFiles = [...listUnfoundFiles(changed, search), ...ofSettingsAndModes].filter(
     ({ file }) => !namedByInventories.has(file),
   );
-  // Step 2. An unclaimed file is named if it may matter, as when `findDoubt` has a reason for that. Others are counted.
-  const namedInStep1 = new Set(filesOfStep1.map(({ file }) => file));
-  const filesOfStep2 = unclaimed.filter(
-    (file) => !namedInStep1.has(displayName(files.new.system, file.new)),
+  // Step 2. An unclaimed file is named if it may matter, as when `findDoubt` gives a reason. The others are counted.
+  const invisibleNames = new Set(invisibleFiles.map(({ file }) => file));
+  const otherUnclaimed = unclaimed.filter(
+    (file) => !invisibleNames.has(displayName(files.new.system, file.new)),
   );
   const findDoubt = createReasonFinder(files.new, coverages, listProjects);
   const comparisons = coverages.map(({ comparison }) => comparison);
   const surroundings = { files, hosts, findDoubt, comparisons, listProjects };
-  const doubtsOfStep2 = accountForRest(filesOfStep2, surroundings);
-  const doubts = [...doubtUncompared(filesOfStep1), ...doubtsOfStep2];
+  const doubtsOfUnclaimed = accountForRest(otherUnclaimed, surroundings);
+  const doubts = [...doubtUncompared(invisibleFiles), ...doubtsOfUnclaimed];
   // A role or collection that is not installed may read a file that nothing else uses.
-  const missing = hasUnclaimedContent(doubtsOfStep2) ? listProjects().flatMap(listMissing) : [];
+  const missing = hasUnclaimedContent(doubtsOfUnclaimed) ? listProjects().flatMap(listMissing) : [];
   for (const { name } of missing) doubts.push({ kind: 'missing-code', name });
   if (!comparesTasks) return { comparesTasks, doubts };
   // Step 3. An edit is `idle` if it reaches no host for a known reason, and `unexplained` if nothing accounts for it.
   const { unexplained, idle } = accountForEdits({
     files,
     changed,
-    evidence: withTasks.flatMap(({ evidence }) => evidence ?? []),
+    evidence: withComparedTasks.flatMap(({ evidence }) => evidence ?? []),
     printedWords: new Set(
-      withTasks.flatMap(({ comparison }) => [...(comparison?.printedWords ?? [])]),
+      withComparedTasks.flatMap(({ comparison }) => [...(comparison?.printedWords ?? [])]),
     ),
     // The edits in a file that is named so far need no check.
     listed: new Set([...listNamedFiles(doubts), ...namedByInventories]),
@@ -119,7 +121,7 @@ export function accountForChange(
     listProjects: reuseOrListProjects,
   });
   for (const edit of unexplained) doubts.push({ ...edit, kind: 'unexplained-edit' });
-  return { comparesTasks, doubts, idleEdits: withoutNoticed(idle, coverages) };
+  return { comparesTasks, doubts, idleEdits: withoutEditsInNotices(idle, coverages) };
 }
 
 /** The paths of the changed files that any of these inventories is known to use. */
@@ -151,8 +153,8 @@ function createReasonFinder(
   };
 }
 
-/** Leaves out the edits inside the tasks that the review already mentions in a notice. */
-function withoutNoticed(
+/** Leaves out the edits inside the tasks that have a notice in the review, such as "only the name changes". */
+function withoutEditsInNotices(
   edits: readonly Edit[],
   coverages: readonly FileCoverage<WordedComparison>[],
 ): readonly Edit[] {
@@ -165,7 +167,7 @@ function withoutNoticed(
   return edits.filter((edit) => !isNoticed(edit));
 }
 
-function distinct(files: readonly ChangedFile[]): readonly ChangedFile[] {
+function distinctFiles(files: readonly ChangedFile[]): readonly ChangedFile[] {
   return lastOfEach(files, (file) => file.new);
 }
 

@@ -1,10 +1,10 @@
 /**
  * Finds the change that is to blame if a template gives another result. It follows what the template reads, through
- * other variables, until it meets a changed value, group or host. For `url: "http://{{ domain }}/"`, that is the change
- * of `domain`.
+ * other variables, until it meets a changed value, group or host. For `url: "http://{{ domain }}/"`, the cause is the
+ * change of `domain`.
  *
- * A *structural* change is one of hosts, tags, groups, services or options. Where a template is known to be affected by
- * one, but no single change fits, the first structural change is blamed.
+ * A *structural* change is one of hosts, tags, groups, services or options. If a template reads something that depends
+ * on the structure, such as `groups`, but no single change fits, the first structural change is blamed.
  */
 import { readsIn } from '../../analysis/playbooks/file-reads.js';
 import { groupsByHost } from '../../analysis/templates/magic-variables.js';
@@ -31,49 +31,50 @@ interface CauseContext {
 }
 
 /**
- * Returns a function that gives the first change that a value reads, at any depth. `find` and `search` call each other:
- * `find` caches the answers and ends cycles, and `search` goes through the reads of one value.
+ * Returns a function that gives the first change that a value reads, at any depth. It takes a `Start`: a value, with
+ * the variables of the host for which it is evaluated. `findCached` and `searchReads` call each other.
  */
 export function createCauseFinder(context: CauseContext): CauseFinder {
-  const causeOfRead = createReadComparer(context);
-  // An open read has a computed name, as in `lookup('vars', prefix ~ '_port')`. These are tried last.
+  const directCauseOf = createDirectCauseFinder(context);
+  // An *open* read has a computed name, as in `lookup('vars', prefix ~ '_port')`. Such reads are tried last.
   const causeOfOpenReads = createOpenReadComparer(context.index, context.roots);
   // Many hosts read the same value through `hostvars`, so the answers are cached. A *scope* holds the variables of one
   // host, either as its own tasks see them or as `hostvars` does.
   const causes = new WeakMap<TemplateScope, Map<Node, Change | undefined>>();
-  const find = (start: Start, depth: number): Change | undefined => {
+  const findCached = (start: Start, depth: number): Change | undefined => {
     const ofScope = memo(causes, start.scope, () => new Map<Node, Change | undefined>());
     if (ofScope.has(start.node) || depth > maxDepth) return ofScope.get(start.node);
     // While the value is being searched, it counts as having no cause. This ends a cycle of templates.
     ofScope.set(start.node, undefined);
-    const cause = search(start, (next) => find(next, depth + 1));
+    const cause = searchReads(start, (next) => findCached(next, depth + 1));
     ofScope.set(start.node, cause);
     return cause;
   };
-  const search = (start: Start, follow: CauseFinder): Change | undefined => {
+  const searchReads = (start: Start, follow: CauseFinder): Change | undefined => {
     const { evaluator, scope } = start;
     for (const read of listReads(evaluator, scope, start)) {
       // `mayReach` only speaks for the host's own variables, so one that is read through `hostvars` is always followed.
       const isThroughHostvars = !read.scope.isTask;
       const isFollowed =
         read.kind === 'variable' && (isThroughHostvars || context.mayReach(String(read.path[0])));
-      const cause = causeOfRead(read) ?? (isFollowed ? follow({ evaluator, ...read }) : undefined);
+      const cause =
+        directCauseOf(read) ?? (isFollowed ? follow({ evaluator, ...read }) : undefined);
       if (cause !== undefined) return cause;
     }
     return causeOfOpenReads(start, follow);
   };
-  return (start) => find(start, 0);
+  return (start) => findCached(start, 0);
 }
 
 /** Ansible cannot follow a longer chain of templates. */
 const maxDepth = 200;
 
 /** Returns a function that gives the change of the very value that a template reads, without following it further. */
-function createReadComparer(context: CauseContext): (read: Read) => Change | undefined {
+function createDirectCauseFinder(context: CauseContext): (read: Read) => Change | undefined {
   const { index, old, new: current, roots } = context;
   const { memberships: structuralByHost, structure: structural, variables } = index;
   const [firstStructural] = structural;
-  /** The change that has added, removed or moved one of the hosts, preferably a change of one of the groups. */
+  /** The change that has added, removed or moved one of the hosts. A change of one of the `groups` is preferred. */
   const causeOfMove = (hosts: readonly string[], groups: readonly string[]): Change | undefined => {
     const changes = hosts.flatMap((host) => structuralByHost.get(host) ?? []);
     return changes.find(({ name }) => groups.includes(name)) ?? changes[0] ?? firstStructural;
@@ -104,7 +105,7 @@ function createReadComparer(context: CauseContext): (read: Read) => Change | und
     return groups && causeOfMove([host], groups);
   };
   /** The changed variables, and their readers, that a template may read through a computed name. */
-  const listComputed = oncePerObject((template: Node) =>
+  const listComputedReads = oncePerObject((template: Node) =>
     [...variables.keys(), ...roots.keys()].filter(
       (name) => readsIn(template).find(name).length > 0,
     ),
@@ -114,9 +115,9 @@ function createReadComparer(context: CauseContext): (read: Read) => Change | und
    * mentions, or else of the list of hosts.
    */
   const causeOfAnyEntry = (template: Node, host: string): Change | undefined => {
-    for (const word of [...readsIn(template).words(), ...listComputed(template)]) {
-      // The word names a changed variable, or one that reads a changed variable.
-      const byHost = variables.get(word) ?? variables.get(roots.get(word) ?? '');
+    for (const name of [...readsIn(template).words(), ...listComputedReads(template)]) {
+      // The name is that of a changed variable, or of a variable that reads a changed one.
+      const byHost = variables.get(name) ?? variables.get(roots.get(name) ?? '');
       // A change on this host is preferred to one on any other.
       const [change] = byHost?.get(host) ?? byHost?.values().next().value ?? [];
       if (change !== undefined) return change;
@@ -129,8 +130,10 @@ function createReadComparer(context: CauseContext): (read: Read) => Change | und
     // If it is not known which group is read, any structural change may be the cause.
     if (name === 'groups')
       return typeof group === 'string' ? memo(byGroup, group, causeOfGroup) : firstStructural;
+    // The template reads `hostvars` or `vars` as a whole.
     if (read.kind === 'whole') return causeOfAnyEntry(read.template, scope.host);
-    // Ansible's own value of a magic name beats the host's variables, so a change of those does not count.
+    // A magic variable, such as `inventory_hostname`, gets its value from Ansible. A change of a host variable with the
+    // same name therefore does not count.
     const change = isMagic(scope, String(name))
       ? undefined
       : findReadChange(index, scope.host, path);

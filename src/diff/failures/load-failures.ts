@@ -1,7 +1,11 @@
 /**
  * Finds what Ansible can load on the old side, but not on the new one: files that can no longer be parsed, and
- * playbooks, roles and included files that are gone. Each stops a run, and so fails `diff --fail-on`. A *gap* is a role
- * or file that a play names and that could not be read.
+ * playbooks, roles and included files that are gone. Each stops a run, and so fails `diff --fail-on`. An example is a
+ * change that deletes `tasks/tls.yml`, but keeps this task:
+ *
+ *     - include_tasks: tls.yml
+ *
+ * A `Gap` stands for such a role or file, which a play names and which could not be read.
  */
 import { dirname } from 'node:path';
 import { mayExistElsewhere } from '../../analysis/catalog/faults/missing-parts.js';
@@ -48,12 +52,15 @@ export function listLoadFailures(
  * a playbook in a collection, which may only not be installed.
  */
 function listLostPlaybooks(sides: Both<PlaySide>): readonly LoadFailure[] {
-  const before = new Set(namesOf(sides.old.project().gaps));
+  const missingBefore = new Set(namesOf(sides.old.project().gaps));
   return sides.new
     .project()
     .gaps.filter(
       ({ kind, name, submodule }) =>
-        kind === 'missing-playbook' && /\.ya?ml$/.test(name) && !submodule && !before.has(name),
+        kind === 'missing-playbook' &&
+        /\.ya?ml$/.test(name) &&
+        !submodule &&
+        !missingBefore.has(name),
     )
     .map(({ name, span, message }) => ({
       name,
@@ -68,21 +75,23 @@ function listLostParts(
   sides: Both<PlaySide>,
   differences: readonly Difference[],
 ): readonly LoadFailure[] {
-  // A call with a `gap` stands for the role or file that was not read. It counts only if the old call had no gap, the
-  // host is real, no `-e` is needed to get there (`switches`), and its failure is neither conditional nor caught.
-  const needs = differences.flatMap(({ host, calls: { old, new: call }, switches }) => {
+  // A missing role or file shows as a made-up module call with a `gap`, where a host would have entered it.
+  const neededGaps = differences.flatMap(({ host, calls: { old, new: call }, switches }) => {
+    // The gap does not count if the old side had one too, if only `-e` leads there (`switches`), or if the host is the
+    // made-up one of a play without hosts (`otherHost`).
     if (call?.gap === undefined || old?.gap || switches || host === otherHost) return [];
     const { fault } = call;
+    // The failure must not depend on the run, and no `rescue` or `ignore_errors` may catch it.
     return fault && !fault.isConditional && !fault.isCaught ? { host, call, gap: call.gap } : [];
   });
-  return splitBy(needs, ({ gap }) => `${gap.kind} ${gap.name}`).flatMap((group) => {
+  return splitBy(neededGaps, ({ gap }) => `${gap.kind} ${gap.name}`).flatMap((group) => {
     const [{ call, gap }] = group;
     const { name, span, message, kind, submodule } = gap;
     // A submodule that is not checked out is no fault of the change.
     if (submodule !== undefined) return [];
     const isRole = kind === 'missing-role';
     const isMisspelled = isRole && isMisspelledRole(sides, name);
-    if (!isMisspelled && !isLost(sides, call, gap)) return [];
+    if (!isMisspelled && !isCausedByChange(sides, call, gap)) return [];
     return {
       name,
       isRole,
@@ -97,7 +106,7 @@ function listLostParts(
   });
 }
 
-/** Whether nothing can supply a missing role, and the project has one of nearly that name. */
+/** Whether nothing can supply a missing role, and its name looks like a typo for that of a role in the project. */
 function isMisspelledRole(sides: Both<PlaySide>, name: string): boolean {
   return listUncommittedRoles(sides).some(
     ({ subject, suggestion }) =>
@@ -106,13 +115,13 @@ function isMisspelledRole(sides: Both<PlaySide>, name: string): boolean {
 }
 
 /**
- * Whether the change is to blame for a missing role or file. A new role may only not be installed, and a new file may
- * be kept out of Git, so these count only if the old side had them. A new include of a file that belongs in Git counts
- * too.
+ * Whether the change is to blame for a missing role or file. A role may only not be installed, and a file may be kept
+ * out of Git, so being missing is not enough.
  */
-function isLost(sides: Both<PlaySide>, { step }: Call, gap: Gap): boolean {
+function isCausedByChange(sides: Both<PlaySide>, { step }: Call, gap: Gap): boolean {
   const { old, new: current } = mapBoth(sides, (side) => side.project());
   const wasMissing = (): boolean => namesOf(listMissing(old)).includes(gap.name);
+  // A role counts if the old side used and found it, and no `requirements.yml` offers to install it.
   if (gap.kind === 'missing-role')
     return (
       listRoleUses(old).some(({ role }) => role.name === gap.name) &&
@@ -120,7 +129,7 @@ function isLost(sides: Both<PlaySide>, { step }: Call, gap: Gap): boolean {
       findRequirements(current, gap) === undefined
     );
   if (gap.kind !== 'missing-file') return false;
-  // The role lacks the file that `tasks_from` names.
+  // The role exists, but lacks the file that `tasks_from` names. That counts unless the old side lacked it too.
   if (step.use && checkEntryPoint(step).length > 0) {
     const { name, path } = step.use.role;
     const lackedFile = ({ role, args }: RoleUse): boolean =>
@@ -131,6 +140,7 @@ function isLost(sides: Both<PlaySide>, { step }: Call, gap: Gap): boolean {
     const isInGit = current.files.isOwn(path) && !sides.new.isInstalled(path);
     return isInGit && !isTemplated(gap.name) && !listRoleUses(old).some(lackedFile);
   }
+  // An included file of variables or tasks counts, even if the include is new, unless the file may exist outside Git.
   const action = step.task?.action ?? '';
   const isMeantForGit =
     action === 'include_vars'

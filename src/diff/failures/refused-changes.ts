@@ -5,9 +5,8 @@
  *     - command: reboot
  *       becom: true
  *
- * A *loading* is a playbook or an include with all that it imports, which Ansible loads or refuses as a whole. Each file
- * of a loading gives at most one entry. To save time, loadings are checked only if an edited file is a *suspect*: it has
- * a refusal on either side, or its imports have changed.
+ * Ansible loads or refuses a playbook or an include as a whole, with all that it imports. This file calls that whole a
+ * *loading*, and compares the refusals of each loading between the sides. Each refused file gives at most one entry.
  */
 import { resolve } from 'node:path';
 import type { Catalog } from '../../analysis/catalog/catalog.js';
@@ -49,7 +48,7 @@ export interface RefusedChanges {
   readonly loadings: readonly RefusedLoading[];
   /** The playbooks that are no valid YAML on the new side alone. */
   readonly unread: readonly { readonly gap: Gap; readonly hosts: readonly string[] }[];
-  /** The changed files that these are about. */
+  /** The changed files in which these refusals and syntax errors stand. */
   readonly files: readonly EditedFile[];
 }
 
@@ -60,13 +59,13 @@ export interface RefusedLoading extends Pick<
 > {
   /** Display names. */
   readonly playbooks: readonly string[];
-  /** The hosts that get to it, each with what only a run decides about that. */
+  /** The hosts that get to the refused file, each with the conditions on that way which only a run decides. */
   readonly reached: ReturnType<Loading['listHosts']>;
 }
 
 /** A playbook or an include on one side, with all that Ansible refuses in what it loads. */
 interface Loading {
-  /** The same on both sides. */
+  /** Identifies the loading, and is the same on both sides. */
   readonly key: string;
   /** `playbook`, `include_role` or `include_tasks`. */
   readonly module: string;
@@ -79,7 +78,7 @@ interface Loading {
   }[];
 }
 
-/** The first refusal of one file in a loading that the other side does not have. */
+/** A loading with one of its refusals that the other side lacks. That refusal stands for all of its file. */
 interface Finding extends Loading {
   readonly side: SideKey;
   readonly refusal: JudgedRefusal;
@@ -94,6 +93,7 @@ export function listRefusedChanges(
   edits: Edits,
   { catalogs, playbooks }: CatalogDiff,
 ): RefusedChanges {
+  // To save time, loadings are only checked if some edited file may change what Ansible refuses.
   const suspects = edits.files.filter((file) => mayChangeRefusals(sides, file));
   const loadings = mapBoth(catalogs, (catalog, key) => [
     ...listPlaybooks(sides, key, catalog, suspects),
@@ -101,32 +101,34 @@ export function listRefusedChanges(
   ]);
   const realPathOf = (side: SideKey, { span }: JudgedRefusal | Gap): string =>
     realPathOn(sides[side], span.source.path);
+  // `identify` gives a file the same name on both sides, so that its refusals can be matched.
   const locate = (key: SideKey, refusals: readonly JudgedRefusal[]): readonly Located[] =>
     refusals.map((refusal) => ({ refusal, file: sides[key].identify(realPathOf(key, refusal)) }));
   const findings = (['new', 'old'] as const).flatMap((side) => {
-    const others = groupedBy(loadings[otherOf(side)], ({ key }) => key);
+    const otherLoadings = groupedBy(loadings[otherOf(side)], ({ key }) => key);
     return loadings[side].flatMap((loading): readonly Finding[] => {
-      const counterparts = others.get(loading.key) ?? [];
-      const ofOtherSide = unite(counterparts, ({ refusals }) => refusals);
+      const counterparts = otherLoadings.get(loading.key) ?? [];
+      const otherRefusals = unite(counterparts, ({ refusals }) => refusals);
       // A refusal of the old side is reported as repaired, so the new side must have the same loading, with no refusal.
-      if (side === 'old' && (counterparts.length === 0 || ofOtherSide.length > 0)) return [];
-      const added = listUnmatched(
+      if (side === 'old' && (counterparts.length === 0 || otherRefusals.length > 0)) return [];
+      const unmatched = listUnmatched(
         locate(side, loading.refusals),
-        locate(otherOf(side), ofOtherSide),
+        locate(otherOf(side), otherRefusals),
       );
-      const isFurther = ofOtherSide.some(({ isCertain }) => isCertain);
-      return splitBy(added, ({ file }) => file).map((inFile) => {
+      // A refusal is not certain if it depends on a version of Ansible that is not known. Certain ones are preferred.
+      const isFurther = otherRefusals.some(({ isCertain }) => isCertain);
+      return splitBy(unmatched, ({ file }) => file).map((inFile) => {
         const { refusal } = inFile.find((located) => located.refusal.isCertain) ?? inFile[0];
         return { ...loading, side, refusal, isFurther, count: inFile.length };
       });
     });
   });
   // Several playbooks may load the same refused file. Their findings become one entry.
-  const alike = splitBy(
+  const findingsByPlace = splitBy(
     findings,
     ({ side, module, refusal }) => `${side} ${module} ${formatLocation(refusal.span)}`,
   );
-  const refused = alike
+  const refused = findingsByPlace
     .map((group) => ({
       ...group[0],
       isFurther: group.every(({ isFurther }) => isFurther),
@@ -136,27 +138,28 @@ export function listRefusedChanges(
     // A playbook without hosts counts too, but an include that no host gets to does not.
     .filter(({ module, reached }) => module === 'playbook' || reached.length > 0);
   const unread = listNewlyUnread(sides, edits);
-  const paths = new Set([
+  const reportedPaths = new Set([
     ...refused.map(({ side, refusal }) => realPathOf(side, refusal)),
     ...unread.map(({ gap }) => realPathOf('new', gap)),
   ]);
   const files = edits.files.filter(
-    (file) => paths.has(file.paths.old) || paths.has(file.paths.new),
+    (file) => reportedPaths.has(file.paths.old) || reportedPaths.has(file.paths.new),
   );
   return { loadings: refused, unread, files };
 }
 
 /**
- * Maps the path of each playbook without a readable play to a function that gives its hosts. The hosts of such a
- * playbook are not known, so the function gives none; a caller that knows them replaces it.
+ * Maps the path of each playbook without a readable play to a function that lists its hosts. Those are not known here,
+ * so each function gives none. The callers add the edited playbooks, whose hosts they know.
  */
 function indexInvalidPlaybooks(side: PlaySide): Map<string, () => readonly string[]> {
   return new Map(listInvalidPlaybooks(side).map((path) => [path, () => []]));
 }
 
 /**
- * The playbooks that are no valid YAML on the new side alone. One that is both edited and known to be invalid is left
- * out, because the review lists it among the files that were not compared.
+ * The playbooks that are no valid YAML on the new side alone. The candidates are the edited playbooks and those without
+ * a readable play. A playbook that is both is left out, because the review lists it among the files that were not
+ * compared.
  */
 function listNewlyUnread(sides: Both<PlaySide>, { files }: Edits): RefusedChanges['unread'] {
   const { old, new: current } = mapBoth(sides, (side) => side.project());
@@ -217,7 +220,10 @@ function checkPath(side: PlaySide, path: string, form: Form): readonly Findings[
   return root ? [checkFile(root, form)] : [];
 }
 
-/** The playbooks of one side that use one of the `suspects`, and those without a readable play. */
+/**
+ * The loadings for the playbooks of one side: those that use one of the edited files in `suspects`, and those without a
+ * readable play, which are checked as single files.
+ */
 function listPlaybooks(
   sides: Both<PlaySide>,
   key: SideKey,
@@ -238,23 +244,23 @@ function listPlaybooks(
     refusals,
     listHosts: () => listHosts().map((host) => ({ host, conditions: [] })),
   });
-  const reached = findReachedPlaybooks(sides, suspects);
+  const usingSuspects = findReachedPlaybooks(sides, suspects);
   const withoutPlays = indexInvalidPlaybooks(side);
   // An edit can break a playbook so much that it no longer looks like one. The other side then shows what it is.
   for (const { kind, paths, listHosts } of suspects)
     if (
       kind === 'playbook' &&
       looksLikePlaybook(sides[other], paths[other]) &&
-      reached.has(side.identify(paths[key]))
+      usingSuspects.has(side.identify(paths[key]))
     )
       withoutPlays.set(paths[key], listHosts);
-  // A playbook that the project has read after all is checked with the others below, and not as a single file.
+  // A playbook whose plays were read after all is not checked as a single file. `isNamed` is true with `--playbook`.
   for (const { path } of withoutPlays.size === 0 ? [] : project.playbooks)
     if (project.isNamed || looksLikePlaybook(side, path))
       withoutPlays.delete(realPathOn(side, path));
   return [
     ...project.playbooks
-      .filter(({ path }) => reached.has(side.identify(path)))
+      .filter(({ path }) => usingSuspects.has(side.identify(path)))
       .map((book) =>
         toLoading(book.path, findRefusalsOfPlaybook(interpreter, book), () =>
           listReachedHosts(side, plays, book.plays),
@@ -300,6 +306,7 @@ function listIncludes(
   key: SideKey,
   { stops, hosts }: PlaybookPair,
 ): readonly Loading[] {
+  // `stops` has all places of the playbook. Only the start of a role or of a file of tasks has a `target`.
   return stops[key].flatMap(({ kind, step }): Loading | [] => {
     const target = step.kind === 'role' ? step.use?.role.path : step.path;
     if (kind !== 'step' || target === undefined) return [];

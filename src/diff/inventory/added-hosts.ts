@@ -1,12 +1,11 @@
 /**
  * Compares the variables of the hosts that only the new side has. Listing all their values would be noise, so such a
  * host is compared with its *baseline*: what the old side would give a host with the same tags. If `db2` replaces `db1`
- * while their tag gets another `pg_version`, only that variable is listed.
+ * while their tag gets another `pg_version`, only that variable is listed. The groups of an ordinary inventory count as
+ * tags.
  *
- * A value that the host sets itself is only compared if removed hosts had the same tags, and agreed on a value.
- *
- * A *layer* is one map of variables that a host gets, such as the `vars` of a tag or a file in `group_vars`. The groups
- * of an ordinary inventory count as tags.
+ * A host gets its variables in *layers*. A *shared* layer comes through a tag or group, as a file in `group_vars` does.
+ * A value that the added host sets itself is only compared if removed hosts had the same tags, and agreed on a value.
  */
 import { decidingIn, explainLeaves, foldValue } from '../../ansible/layers/fold.js';
 import { layersOf, listSharedLayers, type Layer } from '../../ansible/layers/host-layers.js';
@@ -34,7 +33,7 @@ import { unite } from '../model/lists.js';
 import { lastOfEach } from '../../base/data/distinct.js';
 import { sameLayer } from './origins.js';
 
-/** The kinds of layers that are *shared*: hosts get them through their tags or groups. */
+/** The kinds of layers that hosts get through their tags or groups. */
 const sharedKinds = new Set<Layer['kind']>(['inventory', 'tag', 'group', 'group_vars']);
 /** The kinds of layers that belong to a single host. */
 const hostKinds = new Set<Layer['kind']>(['host', ...transportKinds, 'host_vars']);
@@ -49,11 +48,14 @@ const incomparable = /^ansible_(?:(?:ssh_)?host|control_path(?:_dir)?|ssh_privat
 interface Baseline {
   /** The layers that it would get through these tags. */
   readonly shared: readonly Layer[];
-  /** Whether the old side has a *peer*, a host with these tags. Without one, `shared` has only the variables files that other old hosts get. */
+  /**
+   * Whether the old side has a *peer*, a host with these tags. Without a peer, the only variables files in `shared` are
+   * those that other old hosts get.
+   */
   readonly hasPeer: boolean;
   /** All layers of each removed host with these tags. */
   readonly removed: readonly (readonly Layer[])[];
-  /** Whether a peer has this value at this path. Without a peer, it asks that of all old hosts. */
+  /** Whether a peer has this value at this path. If there is no peer, any old host counts. */
   readonly wasSet: (keys: readonly string[], value: Node) => boolean;
 }
 
@@ -96,6 +98,7 @@ export function compareAddedHosts(
   };
 }
 
+/** A key that is equal for equal sets of tags. With `renames`, old tags count under their new names. */
 function keyOfTags(tags: ResolvedHost['tags'], renames?: TagRenames): string {
   return JSON.stringify(tags.map(({ name }) => renames?.get(name) ?? name).sort(byCodePoint));
 }
@@ -105,7 +108,7 @@ function isShared({ kind }: Layer): boolean {
 }
 
 /** The layers of a host, without those that expressions or this program compute. */
-function listWritten(host: ResolvedHost, { resolved }: Side): readonly Layer[] {
+function listWrittenLayers(host: ResolvedHost, { resolved }: Side): readonly Layer[] {
   return layersOf(host, resolved.inventory).filter(
     (layer) => isShared(layer) || hostKinds.has(layer.kind),
   );
@@ -119,7 +122,7 @@ function createBaselineFinder(
   const keyOf = oncePerObject((tags: ResolvedHost['tags']) => keyOfTags(tags, renames));
   const peersByTags = once(() => groupedBy(old.resolved.hosts, ({ tags }) => keyOf(tags)));
   const removedByTags = once(() => groupedBy(matches.removed, ({ tags }) => keyOf(tags)));
-  const wasSetOnAny = createValueTest(old, old.resolved.hosts);
+  const wasSetOnAny = createWasSetTest(old, old.resolved.hosts);
   const oldNames = new Map([...renames].map(([from, to]) => [to, from]));
   const { inventory, hosts } = old.resolved;
   const filesByGroup = once(() => {
@@ -134,16 +137,18 @@ function createBaselineFinder(
     const peers = peersByTags().get(tags);
     if (peers !== undefined)
       return {
-        shared: listWritten(peers[0], old).filter(isShared),
+        shared: listWrittenLayers(peers[0], old).filter(isShared),
         hasPeer: true,
-        removed: (removedByTags().get(tags) ?? []).map((host) => listWritten(host, old)),
-        wasSet: createValueTest(old, peers),
+        removed: (removedByTags().get(tags) ?? []).map((host) => listWrittenLayers(host, old)),
+        wasSet: createWasSetTest(old, peers),
       };
     // Without a peer, the layers are put together from the old definitions of the host's tags.
     const names = added.tags.map(({ name }) => oldNames.get(name) ?? name);
     const oldTags = names
       .flatMap((name) => inventory.tags.get(name) ?? [])
       .sort((left, right) => left.order - right.order);
+    // Lowest first: the group variables in the source of an ordinary inventory, the `vars` of a typed inventory and its
+    // tags, and the old `group_vars` of the groups from which the added host gets such files.
     const shared = [
       ...(old.listInlineLayers?.(names) ?? []),
       ...listSharedLayers(inventory, oldTags),
@@ -161,9 +166,9 @@ function listGroupFiles({ files }: ResolvedHost): readonly Layer[] {
 }
 
 /** Returns a test for whether any layer of these old hosts has a value at a path. */
-function createValueTest(old: Side, hosts: readonly ResolvedHost[]): Baseline['wasSet'] {
+function createWasSetTest(old: Side, hosts: readonly ResolvedHost[]): Baseline['wasSet'] {
   const entries = once(() => {
-    const maps = unite(hosts, (host) => listWritten(host, old).map(({ vars }) => vars));
+    const maps = unite(hosts, (host) => listWrittenLayers(host, old).map(({ vars }) => vars));
     return groupedBy(
       maps.flatMap((map) => map.entries),
       ({ key }) => key,
@@ -185,46 +190,49 @@ function createComparer(
   example: ResolvedHost,
   current: Side,
 ): (host: ResolvedHost) => readonly LayerDifference[] {
-  const shared = listWritten(example, current).filter(isShared);
+  const shared = listWrittenLayers(example, current).filter(isShared);
   // The differences in the shared layers are the same for all these hosts, so they are computed once.
-  const fromTags = [...listNames([...shared, ...baseline.shared])]
+  const differencesOfTags = [...listNames([...shared, ...baseline.shared])]
     .flatMap((name) => compareVariable(baseline.shared, shared, name))
     .filter((difference) => isWorthShowing(difference, baseline));
   // An added host may replace the removed hosts with its tags. The layers of the first one stand for them all, in the
   // variables on which they agree.
   const [predecessor = []] = baseline.removed;
-  const agreedNames = listAgreed(baseline.removed);
-  if (fromTags.length + agreedNames.length === 0) return () => [];
+  const agreedNames = listAgreedNames(baseline.removed);
+  if (differencesOfTags.length + agreedNames.length === 0) return () => [];
   return (host) => {
-    const layers = listWritten(host, current);
+    const layers = listWrittenLayers(host, current);
     const namesOfHost = listNames(layers.filter((layer) => !isShared(layer)));
-    // A difference from the tags does not count if the host overrides that value itself.
+    // A difference from the tags does not count if the host overrides that value itself. `decidingIn` gives the layers
+    // that decide each single value below the path.
     const isDecidedByTags = ({ keys }: Difference): boolean =>
       !namesOfHost.has(keys[0] ?? '') ||
       explainLeaves(layers, keys)
         .flatMap(decidingIn)
         .every(({ layer }) => isShared(layer));
-    const fromHost = agreedNames
+    const differencesOfHost = agreedNames
       .filter((name) => namesOfHost.has(name))
       .flatMap((name) => compareVariable(predecessor, layers, name))
       // Both sides must have the value, and the removed and the added host must each set it themselves.
       .filter(({ deciding }) => deciding.length === 2 && !deciding.some(isShared));
-    return [...fromTags.filter(isDecidedByTags), ...fromHost];
+    return [...differencesOfTags.filter(isDecidedByTags), ...differencesOfHost];
   };
 }
 
 /**
- * Leaves out two kinds of differences. Without a peer, a variables file counts only if the old one of its group is
- * known. And a text that an old host already had may be a credential that was moved or copied, as from the
- * `vars` of `db1` to the tag `db`.
+ * Leaves out two kinds of differences:
+ * - Without a peer, one from a file in `group_vars` for whose group the baseline has no file. The old side may have the
+ *   file all the same, with no host that loads it.
+ * - An added value that an old host already had. It may be a credential that was moved or copied, as from the `vars` of
+ *   `db1` to the tag `db`.
  */
 function isWorthShowing(
   { keys, old, new: current, deciding }: LayerDifference,
   { hasPeer, shared, wasSet }: Baseline,
 ): boolean {
-  const isKnown = (layer: Layer): boolean =>
+  const hasOldCounterpart = (layer: Layer): boolean =>
     layer.kind !== 'group_vars' || shared.some((other) => sameLayer(other, layer));
-  if (!hasPeer && !deciding.every(isKnown)) return false;
+  if (!hasPeer && !deciding.every(hasOldCounterpart)) return false;
   // Only an added value can be such a copy, and a boolean or an integer is taken to be no credential.
   if (old !== undefined || current === undefined) return true;
   return current.kind === 'bool' || current.kind === 'int' || !wasSet(keys, current);
@@ -237,7 +245,7 @@ function listNames(layers: readonly Layer[]): ReadonlySet<string> {
 /**
  * The names of the variables that the first removed host sets itself, and that have the same value on all the others.
  */
-function listAgreed([first = [], ...others]: Baseline['removed']): readonly string[] {
+function listAgreedNames([first = [], ...others]: Baseline['removed']): readonly string[] {
   const isAgreed = (name: string): boolean => {
     const value = foldValue(first, name);
     return others.every((layers) => {

@@ -1,10 +1,9 @@
 /**
- * Finds out why a value of a host has changed. A host gets its variables in layers, such as those of its tags and its
- * `host_vars`. As `explain` does, this finds the layer that wins on each side. The cause follows from the two winners:
- * the value was edited in the same layer, the host has joined or left a tag, or another layer wins.
+ * Finds out why a value of a host has changed. A host gets its variables in *layers*, such as those of its tags and its
+ * `host_vars`. This file finds the layer that wins on each side, and derives the cause from the two winners. If `port`
+ * came from the tag `base`, and now comes from the host's new tag `web`, the cause is "joined `web`".
  *
- * A `Leaf` says how the layers decide one value: its `winners` supply it, and its `losers` are overridden. Each of them
- * is a `Contribution`, which is what one layer writes there. The `reason` of a cause is one of these:
+ * The `reason` of a cause is one of these:
  * - `edited`: the layer has another value.
  * - `joined`, `left`: the host has gained or lost the tag or group of the layer.
  * - `silent`: the layer has ceased to set the value.
@@ -39,7 +38,7 @@ export interface Origin {
 }
 
 /**
- * Returns a function that finds the origin of one changed value. That gets the path of the value on each side, because
+ * Returns a function that finds the origin of one changed value. It takes the path of the value on each side, because
  * the variable may be spelled differently.
  */
 export function originFinder(
@@ -50,16 +49,23 @@ export function originFinder(
   const listChangedReferences = createReferenceComparer(sides);
   const newName = (name: string): string => renames.get(name) ?? name;
   return (pair, oldKeys, newKeys) => {
-    const after = leafAt(layers.new(pair.new), newKeys);
-    const before = withNewNames(leafAt(layers.old(pair.old), oldKeys), after, newName);
-    const old = pickWinner(before, after);
+    // A `Leaf` says how the layers decide one value: its `winners` supply the value, and its `losers` are overridden.
+    // Each of these is a `Contribution`: a layer, with what it writes there.
+    const newLeaf = leafAt(layers.new(pair.new), newKeys);
+    const oldLeaf = withNewNames(leafAt(layers.old(pair.old), oldKeys), newLeaf, newName);
+    const oldWinner = pickWinner(oldLeaf, newLeaf);
     // If the new side has no value, a layer that removes it counts as the winner.
-    const current = pickWinner(after, before) ?? after?.remover;
-    const positions = { old: old && spanOf(old.span), new: current && spanOf(current.span) };
-    if (old && current && sameLayer(old.layer, current.layer)) {
-      const references = listChangedReferences(old.span, current.span);
+    const newWinner = pickWinner(newLeaf, oldLeaf) ?? newLeaf?.remover;
+    const positions = {
+      old: oldWinner && spanOf(oldWinner.span),
+      new: newWinner && spanOf(newWinner.span),
+    };
+    if (oldWinner && newWinner && sameLayer(oldWinner.layer, newWinner.layer)) {
+      // The same layer wins. Either its text was edited, or it refers to another inventory, an *upstream*, whose
+      // exported value has changed.
+      const references = listChangedReferences(oldWinner.span, newWinner.span);
       const upstream = { kind: 'upstream', name: references.join(', ') } as const;
-      const cause = createCause(references.length > 0 ? upstream : current.layer, 'edited');
+      const cause = createCause(references.length > 0 ? upstream : newWinner.layer, 'edited');
       return { ...positions, cause, isSameLayer: true };
     }
     const lacksTag = ({ tags }: ResolvedHost, layer: Layer): boolean =>
@@ -69,8 +75,8 @@ export function originFinder(
       pair.old.host.name !== pair.new.host.name &&
       !layers.new(pair.new).some(({ kind }) => kind === 'host_vars');
     const cause = explainOtherWinner(
-      { old: old?.layer, new: current?.layer },
-      { old: before, new: after },
+      { old: oldWinner?.layer, new: newWinner?.layer },
+      { old: oldLeaf, new: newLeaf },
       {
         hasJoined: (layer) => lacksTag(pair.old, layer),
         hasLeft: (layer) =>
@@ -82,8 +88,8 @@ export function originFinder(
 }
 
 /**
- * A leaf has several winners if the lists of several layers are joined. This prefers one that the other side lacks,
- * since that one has changed.
+ * A leaf has several winners if the lists of several layers are joined. A winner that the other side lacks is
+ * preferred, since it has changed.
  */
 function pickWinner(
   leaf: Leaf | undefined,
@@ -107,7 +113,8 @@ function explainOtherWinner(
   if (old && hasLeft(old)) return createCause(old, 'left');
   if (old === undefined || !contributesTo(leaves.old, current))
     return createCause(current, 'edited');
-  // The new winner lost on the old side. Either it has overtaken the old winner, or that one has dropped the value.
+  // The new winner lost on the old side. Either it has overtaken the old winner, or the old winner has dropped the
+  // value.
   const isOvertaken = leaves.new?.losers.some(({ layer }) => sameLayer(layer, old));
   return isOvertaken
     ? { ...createCause(current, 'wins'), over: old.name ?? old.kind }
@@ -130,18 +137,18 @@ function contributesTo(leaf: Leaf | undefined, layer: Layer): boolean {
 
 /**
  * Gives the layers of a leaf on the old side the new names of their tags. A file of `group_vars` does not follow its
- * tag, so it gets the new name only if a file of that name sets the leaf `after` the change.
+ * tag, so it gets the new name only if a file of that name contributes to `newLeaf`.
  */
 function withNewNames(
   leaf: Leaf | undefined,
-  after: Leaf | undefined,
+  newLeaf: Leaf | undefined,
   newName: (name: string) => string,
 ): Leaf | undefined {
   const rename = <C extends Contribution>(contribution: C): C => {
     const { kind, name } = contribution.layer;
     if (name === undefined) return contribution;
     const layer = { ...contribution.layer, name: newName(name) };
-    const isLeftBehind = kind === 'group_vars' && !contributesTo(after, layer);
+    const isLeftBehind = kind === 'group_vars' && !contributesTo(newLeaf, layer);
     return isLeftBehind ? contribution : { ...contribution, layer };
   };
   return (

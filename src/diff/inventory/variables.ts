@@ -1,12 +1,10 @@
 /**
  * Compares the variables of the hosts that both sides have, path by path. Hosts with the same difference and the same
- * cause are reported in one change.
+ * cause are reported in one change, such as "`nginx.port` 80 → 8080 on web1 and web2, edited in the tag `web`".
  *
- * An inventory may have very many hosts, but they share their merged variables, so each pair of objects is compared
- * only once. The nodes of an unchanged file are the same objects on both sides, and are skipped.
- *
- * A *layer* is one map of variables that a host gets, such as the `vars` of a tag. The *origin* of a difference has its
- * cause and its position on each side.
+ * A host merges its variables from *layers*: maps such as the `vars` of a tag or a file in `group_vars`. An inventory
+ * may have very many hosts, but they share the merged values, so most of this file is about comparing each pair of
+ * objects only once. The nodes of an unchanged file are the same objects on both sides, and are skipped.
  */
 import { pushAll } from '../../base/data/arrays.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
@@ -56,8 +54,9 @@ export function compareVariables(
   pairs: readonly HostPair[],
   renames: TagRenames,
 ): { readonly changes: readonly Change[]; readonly differences: readonly Difference[] } {
-  const compareHost = hostComparer(sides, renames);
-  const originOf = sharedOrigins(sides, renames);
+  const compareHost = createHostComparer(sides, renames);
+  // The *origin* of a difference has its cause, and the position of the value on each side.
+  const originOf = createSharedOriginFinder(sides, renames);
   const changes = new Map<string, SharedChange>();
   // The key of a change is slow to compute, so the change is first looked up by its two objects.
   const byObjects = new Map<VariableDifference, Map<Origin, SharedChange>>();
@@ -72,6 +71,7 @@ export function compareVariables(
     }
   return {
     changes: [...changes.values()],
+    // A difference with `reorders` only has the keys of a map in another order.
     differences: [...byObjects.keys()].filter(({ reorders }) => reorders === undefined),
   };
 }
@@ -119,7 +119,7 @@ export function causeKey(cause: Cause | undefined): string {
  * - Otherwise, the hosts with the same tags share the result (`originsForTags`).
  * - If one and the same layer sets the value for all hosts with this difference, they all share it (`originsForAll`).
  */
-function sharedOrigins(
+function createSharedOriginFinder(
   sides: Both<Side>,
   renames: TagRenames,
 ): (pair: HostPair, difference: VariableDifference) => Origin {
@@ -165,13 +165,15 @@ function setsItself({ host, composed, files }: ResolvedHost, variable: string): 
   const { vars, transport } = host.definition;
   return (
     (vars !== undefined && safeNamesOf(vars).has(variable)) ||
+    // The transport says how Ansible connects. `implied` has the connection variables that are not written there.
     ((transport ?? host.implied) !== undefined && variable.startsWith('ansible_')) ||
     composed.some(({ name }) => name === variable) ||
-    (files !== undefined && namesInAnsible(files.names).has(variable))
+    (files !== undefined && namesFromFiles(files.names).has(variable))
   );
 }
 
-const namesInAnsible = /* @__PURE__ */ oncePerObject(
+/** The names that a host gets from its variables files, as Ansible accepts them. */
+const namesFromFiles = /* @__PURE__ */ oncePerObject(
   (names: ReadonlyMap<string, string>) => new Set(names.values()),
 );
 
@@ -181,16 +183,16 @@ const safeNamesOf = /* @__PURE__ */ oncePerObject(
 );
 
 /**
- * Returns a function that compares the variables of one host. Most are merged from its layers. Its *own* values, which
- * come from its transport and from expressions, take precedence over those.
+ * Returns a function that compares the variables of one host. Most are merged from its layers. The host's *own* values
+ * take precedence over the merged ones: the connection variables of its transport, and the results of expressions.
  */
-function hostComparer(
+function createHostComparer(
   sides: Both<Side>,
   renames: TagRenames,
 ): (pair: HostPair) => VariableDifferences {
-  const compareMerged = listComparer(sides);
+  const compareMerged = createListComparer(sides);
   const hasSameLayers = sameLayers(sides, renames);
-  const compareOwn = ownValueComparer(sides);
+  const compareOwn = createOwnValueComparer(sides);
   return (pair) => {
     const merged = hasSameLayers(pair) ? noDifferences : compareMerged(pair);
     // `composed` has the variables that expressions compute. They are always compared.
@@ -211,7 +213,7 @@ function hostComparer(
 }
 
 /** Returns a function that compares one own value of a host. A side without it uses the merged value. */
-function ownValueComparer(
+function createOwnValueComparer(
   sides: Both<Side>,
 ): (pair: HostPair, name: string, nodes: Both<Node | undefined>) => VariableDifferences {
   const differsOnlyInGeneratedNames = definitionComparer(sides);
@@ -244,7 +246,7 @@ function ownValueComparer(
   };
 }
 
-type CompareOne = (
+type CompareVariable = (
   old: Variable | undefined,
   current: Variable | undefined,
   name: string,
@@ -256,9 +258,9 @@ const noDifferences: VariableDifferences = [];
  * Returns a function that compares two variables with the same name, caching the results for shared
  * variables.
  */
-function variableComparer(): CompareOne {
+function createVariableComparer(): CompareVariable {
   const cache = new Map<Variable | undefined, Map<Variable | undefined, VariableDifferences>>();
-  const compute: CompareOne = (old, current, name) => {
+  const compute: CompareVariable = (old, current, name) => {
     const newName = current?.name ?? old?.name ?? name;
     return compareValues(old?.value, current?.value, [newName]).map((difference) => ({
       ...difference,
@@ -272,8 +274,12 @@ function variableComparer(): CompareOne {
     if (old?.value === current?.value) return noDifferences;
     // A variable with a negative `id` is not shared beyond one set of tags, so its result is not worth keeping.
     if ((old?.id ?? 0) < 0 || (current?.id ?? 0) < 0) return compute(old, current, name);
-    const row = memo(cache, old, () => new Map<Variable | undefined, VariableDifferences>());
-    return memo(row, current, () => compute(old, current, name));
+    const byNewVariable = memo(
+      cache,
+      old,
+      () => new Map<Variable | undefined, VariableDifferences>(),
+    );
+    return memo(byNewVariable, current, () => compute(old, current, name));
   };
 }
 
@@ -281,8 +287,8 @@ function variableComparer(): CompareOne {
  * Returns a function that compares the merged variables of a host. Both lists are sorted by name, so it walks them side
  * by side. Lists that hosts share are compared once.
  */
-function listComparer(sides: Both<Side>): (pair: HostPair) => VariableDifferences {
-  const compareOne = variableComparer();
+function createListComparer(sides: Both<Side>): (pair: HostPair) => VariableDifferences {
+  const compareVariable = createVariableComparer();
   // The walk compares numbers, which is faster than comparing names. The `rank` of a variable is its index in the names
   // of its side. `positions` turns that into an index in `names`, which has those of both sides.
   const names = unite([sides.old, sides.new], ({ resolved }) => resolved.names).sort(byCodePoint);
@@ -304,17 +310,17 @@ function listComparer(sides: Both<Side>): (pair: HostPair) => VariableDifference
       const position = Math.min(oldPosition, newPosition);
       const oldVariable = oldPosition === position ? before[oldIndex++] : undefined;
       const newVariable = newPosition === position ? after[newIndex++] : undefined;
-      const result = compareOne(oldVariable, newVariable, names[position] ?? '');
+      const result = compareVariable(oldVariable, newVariable, names[position] ?? '');
       if (result.length > 0) pushAll(variableDifferences, result);
     }
     return variableDifferences.length === 0 ? noDifferences : variableDifferences;
   };
-  const shared = memoizePairs(compute);
+  const computeOnce = memoizePairs(compute);
   // A host `isAlone` if no other has its tags, or if it has `host_vars`. Its list is then not worth caching.
   const hasOwnList = ({ isAlone, host }: ResolvedHost): boolean =>
     isAlone || host.definition.vars !== undefined;
   return (pair) =>
-    (hasOwnList(pair.old) || hasOwnList(pair.new) ? compute : shared)(
+    (hasOwnList(pair.old) || hasOwnList(pair.new) ? compute : computeOnce)(
       pair.old.variables(),
       pair.new.variables(),
     );

@@ -1,9 +1,15 @@
 /**
- * The ledger gives each edit of a change a *fate*, such as "shown in the review" or "unexplained", so that a blind spot
- * of the comparison cannot pass for an all-clear. It cuts files into *units*, such as tasks and variables, and these
- * into *leaves*, which are single values. A literal that a change removes or adds must stand on the other side too,
- * under the same key and in the same scope. Otherwise it needs an entry of the review, or a reason from a closed list.
- * The result names keys and places, but never a value.
+ * Checks that the review accounts for every edit of a change, so that a blind spot of the comparison cannot pass for an
+ * all-clear. This check, the *ledger*, reads the changed files again as plain YAML. Suppose that `DEBUG: 0` becomes
+ * `DEBUG: 1` here:
+ *
+ *     - command: start
+ *       environment: {DEBUG: 1}
+ *
+ * The task is a *unit*, as a play or a variable is, and the single value at `environment.DEBUG` is one of its *leaves*.
+ * Each edited leaf gets a *fate*: it is shown in the review, it is harmless, it reaches no host (`idle`), or else it is
+ * `unexplained`. The last two are returned, with their keys and places, but never with a value.
+ *
  * Loads late: only the comparison of tasks needs it.
  */
 import { createHash } from 'node:crypto';
@@ -61,12 +67,12 @@ export function accountForEdits(request: LedgerRequest): Ledger {
   const { files, listed, listProjects } = request;
   const evidence = openEvidence(request.evidence, request.printedWords);
   const judged: Judged[] = [];
-  /** The files that are cut into units. The others, such as templates, count by their bytes. */
-  const inUnits = new Map<ChangedFile, Matching>();
-  const byBytes: ChangedFile[] = [];
+  /** The edited and the kept units of each YAML file. Other files, such as templates, are judged as a whole. */
+  const filesWithUnits = new Map<ChangedFile, Matching>();
+  const filesWithoutUnits: ChangedFile[] = [];
   const renames = request.evidence.flatMap(({ renamed }) => renamed);
   const changed = joinRenamed(request.changed, renames).filter((file) => differs(files, file));
-  // Each file is skipped, judged as one that nothing uses, or put aside to be judged by its units or by its bytes.
+  // A file is skipped, judged as one that nothing uses, or sorted into one of these two collections.
   for (const file of changed) {
     const paths = [files.new.system.realPath(file.new), files.old.system.realPath(file.old)];
     const isListed = [file.new, file.old].some((path) =>
@@ -82,23 +88,28 @@ export function accountForEdits(request: LedgerRequest): Ledger {
     );
     if (kind === undefined && request.claimed.has(file.new)) continue;
     if (kind === undefined)
-      judged.push(ofFile(files.new, file, judgeUnreached(files.new, file.new, listProjects)));
+      judged.push(forWholeFile(files.new, file, judgeUnreached(files.new, file.new, listProjects)));
     else if (units.old && units.new)
-      inUnits.set(file, matchUnits({ old: units.old, new: units.new }));
-    else byBytes.push(file);
+      filesWithUnits.set(file, matchUnits({ old: units.old, new: units.new }));
+    else filesWithoutUnits.push(file);
   }
-  const moved = findMovedFiles(files, byBytes);
-  for (const file of byBytes)
-    judged.push(ofFile(files.new, file, judgeContent(files, file, evidence, moved.has(file))));
-  // A `src` such as `{{ role_path }}/files/a` or `./a` is matched by its fixed end.
+  const movedFiles = findMovedFiles(files, filesWithoutUnits);
+  for (const file of filesWithoutUnits)
+    judged.push(
+      forWholeFile(files.new, file, judgeContent(files, file, evidence, movedFiles.has(file))),
+    );
+  // Whether a `src` names a moved file. `{{ role_path }}/files/a` is matched by `files/a`, and `./a` by `a`.
   const isMovedFile = (name: string): boolean =>
-    [...moved].some((file) => file.new.endsWith(`/${name.replace(/^.*\}\}\/|^\.\//, '')}`));
+    [...movedFiles].some((file) => file.new.endsWith(`/${name.replace(/^.*\}\}\/|^\.\//, '')}`));
   const newPaths = new Map(changed.map((file) => [file.old, file.new]));
   const newPathOf = (path: string): string => newPaths.get(path) ?? path;
-  pushAll(judged, judgeUnits({ files, changed }, [...inUnits.values()], { evidence, isMovedFile }));
+  pushAll(
+    judged,
+    judgeUnits({ files, changed }, [...filesWithUnits.values()], { evidence, isMovedFile }),
+  );
   const fates = evidence.areHostsKnown
     ? judged
-    : tightenWithoutHosts(files, [...inUnits.keys()], judged, evidence);
+    : tightenWithoutHosts(files, [...filesWithUnits.keys()], judged, evidence);
   return {
     unexplained: listEdits(fates, 'unexplained', newPathOf),
     idle: listEdits(fates, 'idle', newPathOf),
@@ -106,33 +117,38 @@ export function accountForEdits(request: LedgerRequest): Ledger {
 }
 
 /**
- * Makes the fates stricter, for a comparison whose hosts are not known. A file that only changes its labels or spelling
- * needs no fate. Any other file that has only harmless edits or none, and causes no difference, is unexplained as a
- * whole.
+ * Makes the fates stricter if the real hosts are not known, since made-up hosts prove less. A file in which only names,
+ * tags or spelling change needs no fate. Any other file is unexplained as a whole, unless it causes a difference or has
+ * an edit that is more than harmless.
  */
 function tightenWithoutHosts(
   files: Both<Files>,
-  inUnits: readonly ChangedFile[],
+  filesWithUnits: readonly ChangedFile[],
   judged: readonly Judged[],
   evidence: JoinedEvidence,
 ): readonly Judged[] {
-  const same = inUnits.filter((file) => isSameByText(files, file));
-  const samePaths = new Set(same.flatMap((file) => [file.old, file.new]));
+  const respelledFiles = filesWithUnits.filter((file) => isSameByText(files, file));
+  const respelledPaths = new Set(respelledFiles.flatMap((file) => [file.old, file.new]));
   const fates = judged
-    .filter(({ span }) => !samePaths.has(span.source.path))
+    .filter(({ span }) => !respelledPaths.has(span.source.path))
     .map((edit) => ({ ...edit, fate: withoutHosts(edit.fate) }));
-  const accounted = new Set(
+  const pathsWithFate = new Set(
     fates.flatMap(({ fate, span }) => (fate.kind === 'harmless' ? [] : span.source.path)),
   );
   const isAccounted = (path: string): boolean =>
-    samePaths.has(path) ||
-    accounted.has(path) ||
+    respelledPaths.has(path) ||
+    pathsWithFate.has(path) ||
     evidence.ofFile(files.new.system.realPath(path))?.stage === 'differs';
-  const others = inUnits.filter((file) => !isAccounted(file.old) && !isAccounted(file.new));
-  return [...fates, ...others.map((file) => ofFile(files.new, file, noChangeWithGitVariables))];
+  const unaccounted = filesWithUnits.filter(
+    (file) => !isAccounted(file.old) && !isAccounted(file.new),
+  );
+  return [
+    ...fates,
+    ...unaccounted.map((file) => forWholeFile(files.new, file, noChangeWithGitVariables)),
+  ];
 }
 
-function ofFile({ system }: Files, { new: path }: ChangedFile, fate: Fate): Judged {
+function forWholeFile({ system }: Files, { new: path }: ChangedFile, fate: Fate): Judged {
   return { fate, span: startOf({ path, name: displayName(system, path), text: '' }), key: '' };
 }
 
@@ -173,49 +189,45 @@ function judgeUnits(
   { evidence, isMovedFile }: Pick<Change, 'evidence' | 'isMovedFile'>,
 ): readonly Judged[] {
   // An edited unit may have its equal in an unchanged file that only one side runs, as after a new include.
-  const gained = mapBoth(evidence.gained, (paths, side) => {
-    const edited = new Set(changed.map((file) => files[side].system.realPath(file[side])));
+  // `evidence.gained` has the files that only one side runs.
+  const unitsOfGainedFiles = mapBoth(evidence.gained, (paths, side) => {
+    const changedPaths = new Set(changed.map((file) => files[side].system.realPath(file[side])));
     return paths.flatMap((path) =>
-      edited.has(path) ? [] : (listUnits(files[side], side, path) ?? []),
+      changedPaths.has(path) ? [] : (listUnits(files[side], side, path) ?? []),
     );
   });
-  const lone = mapBoth(files, (_files, side) => matchings.flatMap(({ edited }) => edited[side]));
-  const pools = mapBoth(lone, (units, side) => [...units, ...gained[side]]);
-  const acrossFiles = matchUnits(pools);
-  // An edited play or role entry is recognised on the other side by its name, and a play also by its position.
-  const keyOfName = ({ kind, name }: PlacedUnit): string => `${kind} ${name}`;
-  const editedNames = mapBoth(acrossFiles.edited, (units) => new Set(units.map(keyOfName)));
-  const plays = mapBoth(acrossFiles.edited, (units) => units.filter(({ kind }) => kind === 'play'));
-  const positions = new Map(
-    [plays.old, plays.new].flatMap((units) => units.map((unit, index) => [unit, index])),
-  );
+  const candidates = mapBoth(unitsOfGainedFiles, (units, side) => [
+    ...matchings.flatMap(({ edited }) => edited[side]),
+    ...units,
+  ]);
+  const acrossFiles = matchUnits(candidates);
+  // What the rules for a single leaf need to know about the whole change.
   const change: Change = {
-    findRivalPlay: (unit) =>
-      plays.old.length === plays.new.length
-        ? plays[otherOf(unit.side)][positions.get(unit) ?? -1]
-        : undefined,
+    ...matchEditedPlays(acrossFiles.edited),
     evidence,
     isMovedFile,
-    counterparts: openCounterparts(pools, evidence),
-    stays: (unit) => editedNames[otherOf(unit.side)].has(keyOfName(unit)),
+    counterparts: openCounterparts(candidates, evidence),
   };
-  const unchanged = new Set(concatBoth(gained));
+  const ofUnchangedFiles = new Set(concatBoth(unitsOfGainedFiles));
   // The units that have moved, by their old and new file. At least one of these two is a changed file.
-  const byPaths = groupedBy(
-    acrossFiles.kept.filter((pair) => !unchanged.has(pair.old) || !unchanged.has(pair.new)),
+  const movedByPaths = groupedBy(
+    acrossFiles.kept.filter(
+      (pair) => !ofUnchangedFiles.has(pair.old) || !ofUnchangedFiles.has(pair.new),
+    ),
     (pair) => `${pair.old.path}\n${pair.new.path}`,
   );
-  const moves = [...byPaths.values()];
+  const movedUnits = [...movedByPaths.values()];
   // If a unit is removed in favour of its copy in an unchanged file, the edit is reported at the place of the removed
   // one.
   const editedPlaces = new Map(
     acrossFiles.kept
-      .filter((pair) => unchanged.has(pair.new))
+      .filter((pair) => ofUnchangedFiles.has(pair.new))
       .map((pair) => [pair.new.span, pair.old.span]),
   );
   return [
+    // First, each leaf of the units that have no equal anywhere.
     ...[...acrossFiles.edited.new, ...acrossFiles.edited.old]
-      .filter((unit) => !unchanged.has(unit))
+      .filter((unit) => !ofUnchangedFiles.has(unit))
       .flatMap((unit) =>
         unit.leaves.map((leaf) => ({
           fate: (unit.kind === 'variable' ? judgeVariable : judgeLeaf)(change, unit, leaf),
@@ -223,12 +235,31 @@ function judgeUnits(
           key: nameLeaf(unit, leaf),
         })),
       ),
-    ...[...matchings.map(({ kept }) => kept), ...moves].flatMap((pairs) =>
+    // Then the units that keep their text, but may run in another order.
+    ...[...matchings.map(({ kept }) => kept), ...movedUnits].flatMap((pairs) =>
       judgeOrder(evidence, pairs),
     ),
+    // Last, those that keep their text, but stand in another place: first within a file, and then in another file.
     ...matchings.flatMap(({ kept }) => judgeDisplaced(evidence, kept, false)),
-    ...moves.flatMap((pairs) => judgeDisplaced(evidence, pairs, true)),
+    ...movedUnits.flatMap((pairs) => judgeDisplaced(evidence, pairs, true)),
   ].map((edit) => ({ ...edit, span: editedPlaces.get(edit.span) ?? edit.span }));
+}
+
+/** Recognises an edited play or role entry on the other side by its name, and a play also by its position. */
+function matchEditedPlays(edited: Matching['edited']): Pick<Change, 'stays' | 'findRivalPlay'> {
+  const keyOfName = ({ kind, name }: PlacedUnit): string => `${kind} ${name}`;
+  const editedNames = mapBoth(edited, (units) => new Set(units.map(keyOfName)));
+  const plays = mapBoth(edited, (units) => units.filter(({ kind }) => kind === 'play'));
+  const positions = new Map(
+    [plays.old, plays.new].flatMap((units) => units.map((unit, index) => [unit, index])),
+  );
+  return {
+    findRivalPlay: (unit) =>
+      plays.old.length === plays.new.length
+        ? plays[otherOf(unit.side)][positions.get(unit) ?? -1]
+        : undefined,
+    stays: (unit) => editedNames[otherOf(unit.side)].has(keyOfName(unit)),
+  };
 }
 
 /** Such as `environment.DEBUG`. Deeper keys are left out, since they are data. */
@@ -242,8 +273,8 @@ function nameLeaf({ kind, name }: PlacedUnit, { keys }: Leaf): string {
 }
 
 /**
- * Doubts a new order of tasks or plays that run, unless the review shows it. `pairs` are in the new order, and from one
- * old file.
+ * Gives the fate `unexplained` to a new order of tasks or plays that run, unless the review shows it. `pairs` are in
+ * the new order, and from one old file.
  */
 function judgeOrder(
   evidence: JoinedEvidence,
@@ -252,9 +283,9 @@ function judgeOrder(
   // A stage says how far the comparison got with a task: `skipped` if no host runs it, `differs` if the review shows it,
   // and otherwise `traced` or `equal`. The import of a playbook has no stage, so it counts as shown if the review shows
   // any move.
-  const ofImport = evidence.showsMove ? 'differs' : 'traced';
+  const stageOfImports = evidence.showsMove ? 'differs' : 'traced';
   const stageOf = (unit: PlacedUnit): string =>
-    unit.kind === 'import' ? ofImport : (evidence.ofStep(unit)?.stage ?? 'skipped');
+    unit.kind === 'import' ? stageOfImports : (evidence.ofStep(unit)?.stage ?? 'skipped');
   // A unit that differs is left out, since the review may name either of two units that have swapped places.
   const runsUnchanged = (unit: PlacedUnit): boolean =>
     !['skipped', 'differs'].includes(stageOf(unit));
@@ -266,11 +297,11 @@ function judgeOrder(
   const ordered = pairs.filter(
     (pair) => hasOrder(pair.new) && runsUnchanged(pair.new) && runsUnchanged(pair.old),
   );
-  // The first of the fewest units that have to move to give the new order.
+  // The longest series of units that keeps its old order stays. The others have moved, and the first is reported.
   const staying = longestIncreasingSubsequence(ordered.map(({ old }) => old.span.start));
-  const first = ordered.find((_pair, index) => !staying.has(index));
-  if (first === undefined) return [];
-  const { kind, span } = first.new;
+  const firstMoved = ordered.find((_pair, index) => !staying.has(index));
+  if (firstMoved === undefined) return [];
+  const { kind, span } = firstMoved.new;
   return [{ fate: withoutEffect('only-order'), span, key: kind }];
 }
 
@@ -288,9 +319,11 @@ function listEdits(
   );
   const byKey = groupedBy(edits, ({ span, key }) => `${newPathOf(span.source.path)}\n${key}`);
   return [...byKey.values()]
-    .flatMap((same) => {
-      const ofSide = same.filter(({ span }) => span.source === same[0].span.source);
-      return lastOfEach(ofSide, (edit) => edit.span.start);
+    .flatMap((editsOfKey) => {
+      const ofFirstSide = editsOfKey.filter(
+        ({ span }) => span.source === editsOfKey[0].span.source,
+      );
+      return lastOfEach(ofFirstSide, (edit) => edit.span.start);
     })
     .sort(
       (left, right) =>

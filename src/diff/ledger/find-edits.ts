@@ -1,6 +1,7 @@
 /**
- * Finds what a change has edited in its files. A file is cut into *units*, such as tasks and variables. A unit is edited if the
- * other side has no equal one.
+ * Finds what a change has edited in a YAML file of Ansible. The file is cut into *units*, such as tasks and variables,
+ * and a unit is edited if the other side has no equal one. If the tasks `[a, b]` become `[b, c]`, then `a` is edited on
+ * the old side, `c` is edited on the new side, and `b` is kept.
  */
 import type { Files } from '../../ansible/files/files.js';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -21,9 +22,13 @@ export interface PlacedUnit extends Unit {
   readonly path: string;
 }
 
+/** A key that is the same for equal units. */
 export const identify = oncePerObject(keyOfUnit);
 
-/** Empty for a file that the side lacks. Undefined if it is encrypted, too large, or has none of Ansible's shapes. */
+/**
+ * The units of a file. The list is empty if the side lacks the file. It is undefined if the file is encrypted, too
+ * large, or has none of Ansible's shapes.
+ */
 export function listUnits(
   files: Files,
   side: SideKey,
@@ -32,12 +37,12 @@ export function listUnits(
   if (files.system.kindOf(path) === undefined) return [];
   const source = readSource(files, path);
   const root = source && !isVaultText(source.text) ? files.parse(source) : undefined;
-  const real = files.system.realPath(path);
+  const realPath = files.system.realPath(path);
   return root?.ok === true
     ? readUnits(classifyPath({ files }, path), root.value)?.map((unit) => ({
         ...unit,
         side,
-        path: real,
+        path: realPath,
       }))
     : undefined;
 }
@@ -45,18 +50,21 @@ export function listUnits(
 export interface Matching {
   /** The units that the other side has less often. */
   readonly edited: Both<readonly PlacedUnit[]>;
-  /** The others, in their new order. */
+  /** The units that both sides have, in their new order. */
   readonly kept: readonly Both<PlacedUnit>[];
 }
 
 /** Of several equal units, the first on one side is paired with the first on the other. */
 export function matchUnits(units: Both<readonly PlacedUnit[]>): Matching {
   const byKey = groupedBy(units.old, identify);
-  const waiting = new Map(Array.from(byKey, ([key, equalUnits]) => [key, equalUnits.toReversed()]));
+  // Each group is reversed, so that `pop` takes its first unit.
+  const unpairedOld = new Map(
+    Array.from(byKey, ([key, equalUnits]) => [key, equalUnits.toReversed()]),
+  );
   return {
     edited: keepSurplus(units, identify),
     kept: units.new.flatMap((unit) => {
-      const old = waiting.get(identify(unit))?.pop();
+      const old = unpairedOld.get(identify(unit))?.pop();
       return old === undefined ? [] : { old, new: unit };
     }),
   };

@@ -1,7 +1,13 @@
 /**
- * Decides the *fate* of an edited template, which says whether the review must doubt the edit (see `model.ts`). It is asked when
- * the comparison has found no file that changes. Each edited line then needs a reason: it renders as before, or it lies in a
- * branch that no host takes.
+ * Decides whether an edit of a template is explained, although the review shows no file that it changes. Each edited
+ * line needs a reason: it renders as before, or no host takes its branch, as here if `tls` is false everywhere:
+ *
+ *     {% if tls %}
+ *     ssl_protocols TLSv1.3;
+ *     {% endif %}
+ *
+ * The answer is a `Fate`: `rewritten` if the result is the same, `idle` if the edit reaches no host, and `unexplained`
+ * if the review must report it as not checked. `withoutEffect(…)` and `hangsOnUndefined` are unexplained fates.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { reachableFrom } from '../../base/data/reachable.js';
@@ -40,7 +46,10 @@ interface Branch {
 /** The most lines that are searched in the rendered text, which keeps the work linear. */
 const maxSearched = 2000;
 
-/** `renderings` has what the templates in `texts` gave. `assumedNames` are undefined, unless something unread sets them. */
+/**
+ * For a comparison with known hosts. `texts` has the template on each side, and `renderings` the text of all files that
+ * were rendered with it. `assumedNames` are the variables that were taken for undefined.
+ */
 export function judgeTemplate(
   texts: Both<string>,
   renderings: Both<string>,
@@ -49,14 +58,15 @@ export function judgeTemplate(
   const lines = mapBoth(texts, (text) =>
     readLines(text, assumedNames).filter((line) => line.text.trim() !== ''),
   );
-  // A line is edited too if it moves into or out of an assumed branch.
+  // The edited lines are those that the other side has less often. A move into or out of an assumed branch counts too.
   const edited = keepSurplus(lines, ({ isAssumed, text }) => `${isAssumed} ${text}`);
   if (edited.old.length + edited.new.length > maxSearched) return withoutEffect('only-text');
   const fates = (['new', 'old'] as const).flatMap((side) =>
     edited[side].map(({ text, isAssumed }): Fate => {
-      const isRendered = isIn(renderings[side], text);
+      const isRendered = isInRendering(renderings[side], text);
       // The line shows on this side only, so the file seems to change, although the comparison has not said so.
-      if (isRendered && !isIn(renderings[otherOf(side)], text)) return withoutEffect('only-text');
+      if (isRendered && !isInRendering(renderings[otherOf(side)], text))
+        return withoutEffect('only-text');
       // The line may take effect if something unread sets one of the assumed variables.
       if (isAssumed || (!isRendered && assumedNames.size > 0)) return hangsOnUndefined;
       return isRendered ? rewritten : idle('unrendered-lines');
@@ -71,9 +81,10 @@ export function judgeTemplate(
 }
 
 /**
- * If the hosts are not known, the unseen inventory may take any branch. Only an edit of comments and of the layout
- * inside tags is harmless then. `isShown` says that the review has a file which the template changes, and
- * `isPrinted` whether it has a word.
+ * For a comparison whose hosts are not known, so that the real hosts may take any branch. An edit is harmless if it
+ * only changes comments, or the layout inside tags. Any other edit is unexplained if it lies in a branch that no
+ * rendering has taken. `isShown` says that the review has a file which the template changes, and `isPrinted` says
+ * whether a word occurs in the review.
  */
 export function judgeWithoutHosts(
   texts: Both<string>,
@@ -81,21 +92,21 @@ export function judgeWithoutHosts(
   isPrinted: (word: string) => boolean,
   isShown: boolean,
 ): Fate {
-  const plain = mapBoth(texts, (text) =>
-    keepsTags.test(text) ? text : tidyTemplate(text.replaceAll(plainComment, '')),
+  const tidied = mapBoth(texts, (text) =>
+    mayHaveLiteralTags.test(text) ? text : tidyTemplate(text.replaceAll(plainComment, '')),
   );
-  if (plain.old === plain.new) return harmless;
+  if (tidied.old === tidied.new) return harmless;
   const lines = mapBoth(texts, (text) => readLines(text, new Set()));
   // A line is edited too if it moves to a branch with another condition.
   const edited = keepSurplus(
     lines,
     ({ branch, text }) => `${tidyTemplate(branch?.guard ?? '')} ${text}`,
   );
-  const [hidden] = (['new', 'old'] as const).flatMap((side) =>
-    listHiddenBranches(lines[side], edited[side], renderings[side], isPrinted),
+  const [untaken] = (['new', 'old'] as const).flatMap((side) =>
+    listUntakenBranches(lines[side], edited[side], renderings[side], isPrinted),
   );
-  if (hidden !== undefined)
-    return { kind: 'unexplained', reason: 'untaken-branch', guard: hidden.guard };
+  if (untaken !== undefined)
+    return { kind: 'unexplained', reason: 'untaken-branch', guard: untaken.guard };
   return isShown ? shown : rewritten;
 }
 
@@ -104,36 +115,40 @@ export function judgeWithoutHosts(
  * rendering. A branch of an `if` with nothing but `{{ … }}` has no such text, so it counts as taken if the review
  * prints one of its variables.
  */
-function listHiddenBranches(
+function listUntakenBranches(
   lines: readonly TemplateLine[],
   edited: readonly TemplateLine[],
   rendering: string,
   isPrinted: (word: string) => boolean,
 ): readonly Branch[] {
-  const around = reachableFrom(
+  const enclosingBranches = reachableFrom(
     edited.flatMap(({ branch }) => branch ?? []),
     ({ outer }) => outer && [outer],
   );
-  const inside = lines.filter(({ branch }) => branch !== undefined && around.has(branch));
-  const byBranch = groupedBy(inside.slice(0, maxSearched), ({ branch }) => branch);
-  return [...around].filter((branch) => {
+  const linesInside = lines.filter(
+    ({ branch }) => branch !== undefined && enclosingBranches.has(branch),
+  );
+  const byBranch = groupedBy(linesInside.slice(0, maxSearched), ({ branch }) => branch);
+  return [...enclosingBranches].filter((branch) => {
     const texts = byBranch.get(branch)?.map(({ text }) => text) ?? [];
-    const whole = texts.join('\n');
+    const branchText = texts.join('\n');
     const hasOnlyTags =
-      whole.replaceAll(jinjaTag, '').trim() === '' && !/^\W*for\b/.test(branch.guard);
-    const names = hasOnlyTags ? whole.match(/(?<=\{\{-?)\w+/g) : null;
-    return !(names?.some(isPrinted) ?? texts.every((text) => isIn(rendering, text)));
+      branchText.replaceAll(jinjaTag, '').trim() === '' && !/^\W*for\b/.test(branch.guard);
+    // The first name in each `{{ … }}`. The lines are tidied, so no space stands before it.
+    const names = hasOnlyTags ? branchText.match(/(?<=\{\{-?)\w+/g) : null;
+    const isTaken = names?.some(isPrinted) ?? texts.every((text) => isInRendering(rendering, text));
+    return !isTaken;
   });
 }
 
-/** In `raw`, and with other delimiters, what looks like a tag or a comment is text. */
-const keepsTags = /^#jinja2:|\{%[-+]?\s*raw\b/;
+/** Matches `{% raw %}`, and the header `#jinja2:`, which may set other delimiters. Then `{# a #}` may be plain text. */
+const mayHaveLiteralTags = /^#jinja2:|\{%[-+]?\s*raw\b/;
 
-/** A comment that removes no white space, with the line break that Ansible drops after it. */
+/** Matches `{# a #}` and the line break that Ansible drops after it, but not `{#- a -#}`, which removes white space. */
 const plainComment = /\{#(?![-+])(?:(?!#\})[^]){0,20000}(?<![-+])#\}\n?/g;
 
 /** Whether a rendered text has all that stands outside the tags of a line. */
-function isIn(rendering: string, line: string): boolean {
+function isInRendering(rendering: string, line: string): boolean {
   return line.split(jinjaTag).every((piece) => rendering.includes(piece.trim()));
 }
 
@@ -143,7 +158,7 @@ function readLines(template: string, assumedNames: ReadonlySet<string>): readonl
     (code.match(/\w+/g) ?? []).some((word) => assumedNames.has(word));
   const uncommented = template.replaceAll(/\{#[^]{0,20000}?#\}/g, '');
   // The tags as they are written, in the same order as the tidied ones below. The review quotes a guard in this form.
-  const written = uncommented.match(jinjaTag) ?? [];
+  const writtenTags = uncommented.match(jinjaTag) ?? [];
   let tagCount = 0;
   /** The current branch of each open `if` and `for`. */
   const blocks: Branch[] = [];
@@ -153,17 +168,17 @@ function readLines(template: string, assumedNames: ReadonlySet<string>): readonl
       let branch = blocks.at(-1);
       let isAssumed = branch?.isAssumed ?? false;
       for (const [code] of text.matchAll(jinjaTag)) {
-        const asWritten = written[tagCount++] ?? code;
-        const [, word] = /^\{%[-+]?(if|for|elif|else|endif|endfor)\b/.exec(code) ?? [];
+        const asWritten = writtenTags[tagCount++] ?? code;
+        const [, keyword] = /^\{%[-+]?(if|for|elif|else|endif|endfor)\b/.exec(code) ?? [];
         // `elif`, `else`, `endif` and `endfor` close the current branch. The first two then open the next one.
-        const closed = word?.startsWith('e') ? blocks.pop() : undefined;
+        const closed = keyword?.startsWith('e') ? blocks.pop() : undefined;
         isAssumed ||= namesAssumed(code);
-        if (word === undefined || word.startsWith('end')) continue;
+        if (keyword === undefined || keyword.startsWith('end')) continue;
         // If the two lists of tags have got out of step, the tidied tag is used.
         const guard = tidyTemplate(asWritten) === code ? asWritten : code;
         branch = {
           outer: blocks.at(-1),
-          guard: word === 'else' ? (closed?.guard ?? guard) : guard,
+          guard: keyword === 'else' ? (closed?.guard ?? guard) : guard,
           isAssumed: ((closed ?? blocks.at(-1))?.isAssumed ?? false) || namesAssumed(code),
         };
         blocks.push(branch);

@@ -1,8 +1,15 @@
 /**
- * Takes values, keywords and variables apart into *leaves*. A leaf is one scalar with the keys that lead to it:
- * `environment: {DEBUG: 1}` gives one with the keys `environment` and `DEBUG`. Its *scope* is where it stands, such as
- * `task`, `play` or the name of a module. Its *role* is `label` if it only describes or selects, `plumbing` if it only
- * decides which calls are made, `condition` for an expression without braces, and otherwise `value`.
+ * Takes the keywords, arguments and variables of a YAML file apart into single values, so that each edited value can be
+ * checked on its own. A *leaf* is one scalar with the keys that lead to it. The task keyword `environment: {DEBUG: 1}`
+ * gives this leaf:
+ *
+ *     {scope: 'task', keys: ['environment', 'DEBUG'], value: 1, role: 'value'}
+ *
+ * The `scope` is where the leaf stands, such as `task`, `play` or the name of a module. The `role` is one of these:
+ * - `label`: it only describes or selects, as `name` and `tags` do.
+ * - `plumbing`: it only connects tasks, as `notify` and `register` do.
+ * - `condition`: it is an expression without braces, as in `when`.
+ * - `value`: anything else.
  */
 import type { Span } from '../../base/source/source.js';
 import type { Entry, Node } from '../../formats/yaml/node.js';
@@ -16,7 +23,7 @@ export const taskKeywords: ReadonlySet<string> = new Set(
   remote_user port collections debugger`.split(/\s+/),
 );
 
-const conditions = new Set(['when', 'changed_when', 'failed_when', 'until', 'that']);
+const conditionKeys = new Set(['when', 'changed_when', 'failed_when', 'until', 'that']);
 
 /**
  * Gives a leaf for each scalar in a value, all with this `scope` and `role`. The key of an item is its index. A key
@@ -44,16 +51,16 @@ export function readKeyword(
   scope: string,
   { key, value }: Pick<Entry, 'key' | 'value'>,
 ): readonly Leaf[] {
-  if (conditions.has(key)) return readEach(scope, key, value, 'condition');
+  if (conditionKeys.has(key)) return readEach(scope, key, value, 'condition');
   if (key === 'name') return flatten(scope, [key], value, 'label');
   if (key === 'tags') return readEach(scope, key, value, 'label').map(markSpecialTag);
   if (key === 'notify' || key === 'listen') return readEach(scope, key, value, 'plumbing');
   // `hosts: [web]` is the same as `hosts: web`.
   const [pattern, otherPattern] = key === 'hosts' ? listItems(value) : [];
   if (pattern && !otherPattern) return flatten(scope, [key], pattern, 'value');
-  const isName =
+  const isPlainRegister =
     key === 'register' && value.kind === 'string' && /^[A-Za-z_]\w*$/.test(value.value);
-  return flatten(scope, [key], value, isName ? 'plumbing' : 'value');
+  return flatten(scope, [key], value, isPlainRegister ? 'plumbing' : 'value');
 }
 
 /** For a keyword that takes one scalar or a list of them, in which a position means nothing. */
@@ -63,13 +70,16 @@ function readEach(scope: string, key: string, value: Node, role: Leaf['role']): 
   );
 }
 
-/** These two tags decide whether a task runs, also in runs that do not name them. */
+/**
+ * `never` and `always` decide whether a task runs without `--tags`, so they are no mere labels. `a, never` counts too.
+ */
 function markSpecialTag(leaf: Leaf): Leaf {
   const isSpecial =
     leaf.value.kind === 'string' && /(?:^|,)\s*(?:never|always)\s*(?:,|$)/.test(leaf.value.value);
   return isSpecial ? { ...leaf, role: 'value' } : leaf;
 }
 
+/** Makes a `Unit`, a part of a file that is matched as a whole, of each variable. `task` is the task that sets them. */
 export function readVariables(entries: readonly Entry[], task?: Span): readonly Unit[] {
   return entries.map((entry) => ({
     kind: 'variable',
@@ -86,7 +96,7 @@ export function listItems(node: Node): readonly Node[] {
   return node.kind === 'list' ? node.items : [node];
 }
 
-/** Without its collection. */
+/** A name without its collection: `copy` for `ansible.builtin.copy`. */
 export function shortName(name: string): string {
   return name.slice(name.lastIndexOf('.') + 1);
 }

@@ -1,7 +1,9 @@
 /**
- * Judges a comparison. The exit code, the JSON field `equal` and the first line of a review all come from its
- * `Verdict`. Beside the differences, the *doubts* count: the things that could not be checked. With `--fail-on`, a
- * *gate* decides the exit code, and fails only for new mistakes.
+ * Sums up a comparison in a `Verdict`, from which the exit code, the JSON field `equal` and the first line of a review
+ * all come. A changed task gives the outcome `different` and the exit code 1. So may a *doubt*, which is something that
+ * could not be checked, such as a changed file that was not compared.
+ *
+ * With `--fail-on`, `diff` is a *gate*: it exits with 1 only for new mistakes, and not for differences.
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import {
@@ -43,7 +45,9 @@ export interface Verdict {
   readonly isExhaustive: boolean;
 }
 
-/** The kinds whose weight does not depend on the rest of the comparison. */
+/**
+ * The kinds of doubts whose weight does not depend on the rest of the comparison. `comparison.ts` explains each kind.
+ */
 const fixedWeights = {
   'uncompared-file': 'difference',
   'unexplained-edit': 'difference',
@@ -96,19 +100,21 @@ export function judge(comparison: Remainder & Findings, failOn?: GateLevel): Ver
   const isDifferent = weights.has('difference') || changes.length + files.length + tasks.length > 0;
   const isNoteworthy = notices.length + taskNotices.length > 0;
   // A template in a file that was not read may pass a changed variable on to a task.
-  const mayPassOn =
+  const mayPassVariableOn =
     changes.some(({ subject }) => subject === 'variable') &&
     doubts.some(({ kind }) => kind === 'unread-values' || kind === 'unread-vault');
-  // The `notices` are plays that gain or lose hosts. Their effect is known only if tasks were compared.
+  // Nothing may change unseen. The `notices` are plays that gain or lose hosts, whose effect is known only if tasks
+  // were compared. The values of the hosts that `add_host` creates are not compared.
   const isExhaustive =
     [...weights].every((weight) => weight === 'remark') &&
     (comparesTasks || notices.length === 0) &&
-    !mayPassOn &&
+    !mayPassVariableOn &&
     comparison.mayReachCreatedHosts !== true;
   const unknownHosts = doubts.find((doubt) => doubt.kind === 'unknown-hosts');
   // The gate gives up if the change reaches more tasks than it may check.
   const givesUp = tasks.some((task) => findUncertainty(task, 'over limit')?.gate === 'gave up');
   const hasErrors = givesUp || (unknownHosts !== undefined && lacksSource(unknownHosts));
+  // What fails a gate. A `lost-role` is one that Ansible no longer finds. Only `--fail-on warning` gives `warnings`.
   const fails =
     [...tasks, ...files].some(isNewFailure) ||
     doubts.some(({ kind }) => kind === 'lost-role') ||
@@ -122,16 +128,16 @@ export function judge(comparison: Remainder & Findings, failOn?: GateLevel): Ver
 
 /** The outcome, the exit code and the gate. `fails` says that there is something for which a gate fails. */
 function conclude(
-  facts: Record<'isDifferent' | 'isNoteworthy' | 'hasErrors' | 'fails', boolean>,
+  summary: Record<'isDifferent' | 'isNoteworthy' | 'hasErrors' | 'fails', boolean>,
   failOn: GateLevel | undefined,
 ): Pick<Verdict, 'outcome' | 'exitCode' | 'failOn' | 'gate'> {
-  const withoutDifferences = facts.isNoteworthy ? 'noteworthy' : 'equal';
-  const diffExitCode = facts.isDifferent ? 1 : 0;
+  const withoutDifferences = summary.isNoteworthy ? 'noteworthy' : 'equal';
+  const diffExitCode = summary.isDifferent ? 1 : 0;
   return {
-    outcome: facts.isDifferent ? 'different' : withoutDifferences,
-    exitCode: facts.hasErrors ? 2 : diffExitCode,
+    outcome: summary.isDifferent ? 'different' : withoutDifferences,
+    exitCode: summary.hasErrors ? 2 : diffExitCode,
     failOn,
-    gate: failOn && (facts.fails ? 'fails' : 'passes'),
+    gate: failOn && (summary.fails ? 'fails' : 'passes'),
   };
 }
 
@@ -152,22 +158,24 @@ export function judgeRemainder(remainder: Remainder): Verdict {
   return judge({ ...remainder, ...noEntries, changes: [], notices: [], loadFailures: [] });
 }
 
+/** Matches the files that no role reads, such as `docs/setup.md`, `LICENSE` and `.gitignore`. */
 const documentation = /\.(?:md|rst|adoc)$|(?:^|\/)(?:README|LICENSE|CHANGELOG)[^/]*$|(?:^|\/)\.git/;
 
-/** Whether a changed file that no task is known to use could be one that a missing role finds by itself. */
+/** Whether the change has a file that no task is known to use, but that a role which is not installed might read. */
 export const hasUnclaimedContent = oncePerObject((doubts: readonly Doubt[]): boolean =>
   doubts.some((doubt) => {
     if (doubt.kind === 'other-file') return !documentation.test(doubt.file);
     if (doubt.kind !== 'uncompared-file') return false;
     const { kind, file, isUncertain } = doubt.uncompared;
-    // A file with `isUncertain` belongs to a role that is not found, and the review says that already.
+    // `content` is a file for tasks to copy or render. With `isUncertain`, it belongs to a role that is not found, and
+    // the review says that already.
     return kind === 'content' && !isUncertain && !documentation.test(file);
   }),
 );
 
 /**
- * The verdict on the whole change. It says no more than holds for each inventory. `rest` is the result for the changed
- * files that no inventory uses.
+ * The verdict on the whole change. It is only `equal` or exhaustive if that holds for each inventory. `rest` is the
+ * result for the changed files that no inventory uses.
  */
 export function joinVerdicts(
   entries: readonly InventoryEntry<{ readonly verdict: Verdict }>[],
@@ -176,20 +184,21 @@ export function joinVerdicts(
 ): Verdict {
   const verdicts = [...listResults(entries), rest].map(({ verdict }) => verdict);
   // The inventories that were not compared, although they are affected or have errors.
-  const lacking = entries.filter(isLacking);
-  // A lacking inventory counts as different if the change reaches its plays, or affects it while tasks are compared.
+  const uncompared = entries.filter(isLacking);
+  // An inventory that was not compared counts as different if a changed file reaches it through its plays
+  // (`isReached`), or affects it in any way while tasks are compared.
   const isDifferent =
     verdicts.some(({ outcome }) => outcome === 'different') ||
-    lacking.some((entry) => entry.isReached || (rest.comparesTasks && isAffected(entry)));
-  const isNoteworthy = lacking.length > 0 || verdicts.some(({ outcome }) => outcome !== 'equal');
+    uncompared.some((entry) => entry.isReached || (rest.comparesTasks && isAffected(entry)));
+  const isNoteworthy = uncompared.length > 0 || verdicts.some(({ outcome }) => outcome !== 'equal');
   const hasErrors =
-    lacking.some(({ outcome }) => outcome.status === 'errors') ||
+    uncompared.some(({ outcome }) => outcome.status === 'errors') ||
     verdicts.some(({ exitCode }) => exitCode === 2);
   const fails = verdicts.some(({ gate }) => gate === 'fails');
   return {
     ...conclude({ isDifferent, isNoteworthy, hasErrors, fails }, failOn),
     areHostsKnown: verdicts.every((verdict) => verdict.areHostsKnown),
-    isExhaustive: lacking.length === 0 && verdicts.every(({ isExhaustive }) => isExhaustive),
+    isExhaustive: uncompared.length === 0 && verdicts.every(({ isExhaustive }) => isExhaustive),
   };
 }
 

@@ -23,18 +23,20 @@ import { listVariables } from './variable-entries.js';
 
 export function withoutEchoes(whole: MergedReview): MergedReview {
   const merged = foldAddedHosts(whole);
+  // What the section "Fails" names: the variables that are no longer defined, and the files that no longer load.
   const undefinedNames = new Set(
     listFailing(merged).map((failing) => findMissingName(failing)?.name),
   );
   const unloadedFiles = new Set(namesOf(merged.loadFailures));
-  const unreadNames = new Set(namesOf(merged.tasks.filter(isUnknown)));
-  const mayBeRead = merged.tasks.flatMap(
+  // What the section "Not known" names: the tasks, roles and files that could not be read or evaluated, and the changed
+  // variables and files that these may read.
+  const namesOfUnknownTasks = new Set(namesOf(merged.tasks.filter(isUnknown)));
+  const readByUnknownTasks = merged.tasks.flatMap(
     (task) => findUncertainty(task, 'unread part')?.mayRead ?? [],
   );
-  // The files that a failure or an unread task names already.
-  const named = new Set([...unloadedFiles, ...mayBeRead]);
-  const isOfConnection = createConnectionTest(merged);
-  // An *effect* is a task or file that changes on some host. Only a task has a `kind`.
+  const filesNamedElsewhere = new Set([...unloadedFiles, ...readByUnknownTasks]);
+  const repeatsConnectionChange = createConnectionTest(merged);
+  // An *effect* is a task or file that changes on some host. Of the two, only a task has a `kind`.
   const hasEffects = listEffects(merged).some(
     (effect) => !('kind' in effect && isSpecCheck(effect)),
   );
@@ -50,8 +52,9 @@ export function withoutEchoes(whole: MergedReview): MergedReview {
         ...review.changes,
         variables: withoutRemovals(review.changes.variables, undefinedNames, unloadedFiles),
         hosts: review.changes.hosts.map(withoutDerived),
+        // `others` has the changes of tags, groups, services and the like, and of the files that cannot be read.
         others: withoutBareGroups(review.changes)
-          .filter(({ subject, name }) => subject !== 'file' || !unreadNames.has(name))
+          .filter(({ subject, name }) => subject !== 'file' || !namesOfUnknownTasks.has(name))
           // The row of an inventory that only one side has stands for its groups and files.
           .filter(({ subject }) => isOnBothSides(review) || !/^(?:group|file)$/.test(subject))
           .map(withoutDerived),
@@ -59,12 +62,14 @@ export function withoutEchoes(whole: MergedReview): MergedReview {
     })),
     tasks: merged.tasks.filter(
       (task) =>
-        !isOfConnection(task) &&
+        !repeatsConnectionChange(task) &&
         !(isUnknown(task) && unloadedFiles.has(task.name ?? '')) &&
         !(hasEffects && isSpecCheck(task)),
     ),
+    // A file that is named elsewhere is not listed as "not compared" too.
     doubts: merged.doubts.filter(
-      (doubt) => doubt.kind !== 'uncompared-file' || !named.has(doubt.uncompared.file),
+      (doubt) =>
+        doubt.kind !== 'uncompared-file' || !filesNamedElsewhere.has(doubt.uncompared.file),
     ),
   };
 }
@@ -86,16 +91,19 @@ function withoutRemovals(
   names: ReadonlySet<string | undefined>,
   files: ReadonlySet<string | undefined>,
 ): InventoryReview['changes']['variables'] {
-  const isNews = ({ action, name, old, keys: [variable = name] }: ShownChange): boolean =>
+  const isNotCovered = ({ action, name, old, keys: [variable = name] }: ShownChange): boolean =>
     !files.has(old?.place?.file) && (action !== 'removed' || !names.has(variable));
   return variables
-    .map((group) => ({ ...group, changes: group.changes.filter(isNews) }))
+    .map((group) => ({ ...group, changes: group.changes.filter(isNotCovered) }))
     .filter((group) => group.changes.length > 0);
 }
 
-/** Returns a test for the entries of plays that only repeat the change of a variable such as `ansible_host`. */
+/**
+ * Returns a test for the entry of a play whose connection changes, if each of its lines only repeats the change of a
+ * variable such as `ansible_host`, which the page shows for all of its hosts.
+ */
 function createConnectionTest(merged: MergedReview): (task: ShownTask) => boolean {
-  const shown = new Set(
+  const shownHostVariables = new Set(
     listVariables(merged)
       .flatMap(({ change, hosts }) => [
         { name: change.name, hosts },
@@ -110,18 +118,22 @@ function createConnectionTest(merged: MergedReview): (task: ShownTask) => boolea
     status === 'changed' &&
     hosts.length > 0 &&
     lines.every(
-      ({ key }) => key !== undefined && hosts.every((host) => shown.has(`${host} ${key}`)),
+      ({ key }) =>
+        key !== undefined && hosts.every((host) => shownHostVariables.has(`${host} ${key}`)),
     );
 }
 
-/** Gives each added or removed host one row with its plays, and takes it out of all other entries, except failures. */
+/**
+ * Gives each added or removed host one row with its plays. All tasks of such a host start or stop with it, so it is
+ * taken out of the other entries, except failures.
+ */
 function foldAddedHosts(merged: MergedReview): MergedReview {
-  const addedOrRemoved = new Set(namesOf(listHostChanges(merged).filter(comesOrGoes)));
-  if (addedOrRemoved.size === 0) return merged;
+  const foldedHosts = new Set(namesOf(listHostChanges(merged).filter(isAddedOrRemoved)));
+  if (foldedHosts.size === 0) return merged;
   const keepOtherHosts = <Item extends { readonly hosts?: readonly string[] | undefined }>(
     item: Item,
   ): readonly Item[] => {
-    const hosts = item.hosts?.filter((host) => !addedOrRemoved.has(host));
+    const hosts = item.hosts?.filter((host) => !foldedHosts.has(host));
     if (hosts?.length === item.hosts?.length) return [item];
     return hosts?.length === 0 ? [] : [{ ...item, hosts }];
   };
@@ -129,9 +141,10 @@ function foldAddedHosts(merged: MergedReview): MergedReview {
     isFailing(item) ? [item] : keepOtherHosts(item);
   const reviews = merged.reviews.map((review) => {
     const { hosts, notices, variables } = review.changes;
+    // A notice says that a play gains or loses hosts, and has the name of that play.
     const listPlays = (head: ChangeHead): readonly string[] =>
       notices.flatMap((notice) =>
-        comesOrGoes(head) && notice.hosts?.includes(head.name) ? notice.name : [],
+        isAddedOrRemoved(head) && notice.hosts?.includes(head.name) ? notice.name : [],
       );
     const changes = {
       ...review.changes,
@@ -161,17 +174,18 @@ function withoutBareGroups({
 }: InventoryReview['changes']): readonly ShownChange[] {
   const isOfGroup = ({ subject, keys }: ShownChange): boolean =>
     subject === 'group' && keys.length === 0;
-  const withHosts = new Set([
+  const groupsNamedWithHosts = new Set([
     ...listNames(
       changes.filter((change) => isOfGroup(change) && /joined|left/.test(change.action)),
     ),
     ...hosts.flatMap(({ changes: [{ tags = [] }] }) => tags),
   ]);
   return changes.filter(
-    (change) => !(isOfGroup(change) && comesOrGoes(change) && withHosts.has(change.name)),
+    (change) =>
+      !(isOfGroup(change) && isAddedOrRemoved(change) && groupsNamedWithHosts.has(change.name)),
   );
 }
 
-function comesOrGoes({ action }: ChangeHead): boolean {
+function isAddedOrRemoved({ action }: ChangeHead): boolean {
   return action === 'added' || action === 'removed';
 }

@@ -1,6 +1,7 @@
 /**
- * Compares the values that hosts get from the `group_vars` and `host_vars` beside the playbooks. Ansible reads these
- * folders only for the plays next to them, so the comparison of the inventories does not show them.
+ * Compares the values that hosts get from the `group_vars` and `host_vars` beside the playbooks. An edit of
+ * `playbooks/group_vars/web.yml` gives a change for the hosts of `web`, which names the plays in `playbooks/`. Ansible
+ * reads such folders only for the plays next to them, so the comparison of the inventories does not show the edit.
  */
 import { describePlay, type Play } from '../../analysis/playbooks/model.js';
 import { warnOfGaps } from '../../analysis/playbooks/gap-messages.js';
@@ -30,21 +31,23 @@ export function comparePlays(sides: Both<PlaySide>, owners: readonly OwnerFiles[
   const changedFolders = new Set(owners.map(({ side, parent }) => relativePath(side.root, parent)));
   const isBesideChange = ({ folder }: Play): boolean =>
     sideKeys.some((key) => changedFolders.has(relativePath(sides[key].root, folder.path)));
-  const inFolders = compareFolders(sides, isBesideChange);
+  const resultsByFolder = compareFolders(sides, isBesideChange);
   const changes = mergeChanges(
     sides.new,
-    inFolders.flatMap(({ changes }) => changes),
+    resultsByFolder.flatMap(({ changes }) => changes),
   );
-  const differences = inFolders.flatMap((folder) => folder.differences);
-  const withVars = mapBoth(sides, (side, key) => ({
+  const differences = resultsByFolder.flatMap((folder) => folder.differences);
+  // `amendDiff` searches both sides for secrets that one of them has in plain text. `otherVars` adds the changed files
+  // of variables to what it knows of each side.
+  const sidesWithChangedVars = mapBoth(sides, (side, key) => ({
     ...side.side,
-    otherVars: readMaps(
+    otherVars: readVarsFiles(
       side,
       owners.flatMap(({ paths }) => paths[key]),
     ),
   }));
   return {
-    amend: (diff) => amendDiff(diff, changes, withVars, differences),
+    amend: (diff) => amendDiff(diff, changes, sidesWithChangedVars, differences),
     warnings: warnOfUnreadPlays(sides),
   };
 }
@@ -54,15 +57,21 @@ export function comparePlays(sides: Both<PlaySide>, owners: readonly OwnerFiles[
  * look added.
  */
 function warnOfUnreadPlays(sides: Both<PlaySide>): readonly Diagnostic[] {
+  // `gaps` has what could not be read. These two kinds are for a file that is invalid, or that exceeds a limit.
   const { old, new: current } = mapBoth(sides, (side) =>
     side.project().gaps.filter(({ kind }) => kind === 'invalid' || kind === 'limit'),
   );
   const identify = ({ span }: Gap, side: PlaySide): string => side.identify(span.source.path);
-  const remaining = new Set(current.map((gap) => identify(gap, sides.new)));
-  const former = warnOfGaps(old.filter((gap) => !remaining.has(identify(gap, sides.old))));
+  const unreadOnNewSide = new Set(current.map((gap) => identify(gap, sides.new)));
+  const warningsOfOldSide = warnOfGaps(
+    old.filter((gap) => !unreadOnNewSide.has(identify(gap, sides.old))),
+  );
   return [
     ...warnOfGaps(current),
-    ...former.map((warning) => ({ ...warning, message: `on the old side, ${warning.message}` })),
+    ...warningsOfOldSide.map((warning) => ({
+      ...warning,
+      message: `on the old side, ${warning.message}`,
+    })),
   ];
 }
 
@@ -76,12 +85,13 @@ function keyOfChange({ name, old, new: current, cause }: Change): string {
 }
 
 /** Joins the changes that the plays of several folders see alike, with all their hosts and plays. */
-function mergeChanges(side: PlaySide, all: readonly ChangeInPlays[]): readonly Change[] {
-  return splitBy(all, ({ change }) => keyOfChange(change)).map((alike) => {
+function mergeChanges(side: PlaySide, changes: readonly ChangeInPlays[]): readonly Change[] {
+  return splitBy(changes, ({ change }) => keyOfChange(change)).map((alike) => {
     const [{ change }, ...others] = alike;
     const plays = unite(alike, (member) => member.plays);
     return {
       ...change,
+      // `derived` has the variables whose templates give another result because of the change.
       ...(others.some((member) => member.change.derived) && {
         derived: joinDerived(alike.flatMap((member) => member.change.derived ?? [])),
       }),
@@ -95,7 +105,7 @@ function mergeChanges(side: PlaySide, all: readonly ChangeInPlays[]): readonly C
 }
 
 /** Reads each file once. If links give a file several paths, it takes the one that the inventory has parsed already. */
-function readMaps(side: PlaySide, paths: readonly string[]): readonly MapNode[] {
+function readVarsFiles(side: PlaySide, paths: readonly string[]): readonly MapNode[] {
   const { varsFiles } = side.inventory;
   return splitBy(paths, (path) => realPathOn(side, path)).flatMap(
     (same) => readVariables(side, same.find((path) => varsFiles.has(path)) ?? same[0]) ?? [],

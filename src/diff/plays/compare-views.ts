@@ -1,6 +1,7 @@
 /**
  * Compares the variables of hosts as a play sees them: those of the inventory, merged with the `group_vars` and
- * `host_vars` beside its playbook. All plays in one folder see the same, so each folder is compared once.
+ * `host_vars` beside its playbook. This merged inventory is a *view*. `playbooks/web.yml` and `playbooks/db.yml` have
+ * the same view, so each folder of playbooks is compared once.
  */
 import type { Play } from '../../analysis/playbooks/model.js';
 import { createParsed } from '../../analysis/templates/parse-template.js';
@@ -39,32 +40,34 @@ export function compareFolders(
 ): readonly FolderChanges[] {
   const inventories = mapBoth(sides, ({ side }) => side.resolved);
   const renames = findTagRenames(inventories);
+  // A *run* is a play with the folder of its playbook on each side, and with the hosts that it runs on.
   const allRuns = pairRuns(sides, matchHosts(inventories).pairs, isCompared);
   // All folders share the limit on the evaluation of templates, and the parsed templates.
   const allowance = createAllowance();
   const parsed = createParsed();
   const byFolder = splitBy(allRuns, ({ folders }) => `${folders.old}\n${folders.new}`);
   return byFolder.map((runs) => {
-    const view = (inventory: ResolvedInventory, key: SideKey): ResolvedInventory =>
+    const toView = (inventory: ResolvedInventory, key: SideKey): ResolvedInventory =>
       viewAsPlay(sides[key].inventory, inventory, { playbookDir: runs[0].folders[key] }).value;
     const hosts = unite(runs, (run) => run.hosts);
-    // A *view* is the inventory as the plays of this folder see it. These views have only the hosts that the plays run
-    // on.
+    // These views have only the hosts that the plays run on.
     const views = mapBoth(sides, ({ side }, key) => ({
       ...side,
-      resolved: view({ ...side.resolved, hosts: hosts.map((pair) => pair[key]) }, key),
+      resolved: toView({ ...side.resolved, hosts: hosts.map((pair) => pair[key]) }, key),
     }));
+    // The same hosts in the same order, now with the variables of the views.
     const pairs = hosts.map((pair, index) =>
       mapBoth(views, ({ resolved }, key) => resolved.hosts[index] ?? pair[key]),
     );
     const { changes, differences } = compareVariables(views, pairs, renames);
     // A template may read other hosts through `hostvars`, so a view of all hosts is made if one is needed.
     const viewsOfAllHosts = mapBoth(inventories, (inventory, key) =>
-      once(() => view(inventory, key)),
+      once(() => toView(inventory, key)),
     );
     const viewAll = (key: SideKey): ResolvedInventory => viewsOfAllHosts[key]();
-    // `addDerivedValues` adds the variables whose templates give another result because of the changes.
-    const all = [
+    // `compareUnreadFiles` gives the changed variables files that cannot be read. `addDerivedValues` adds to each
+    // change the variables whose templates give another result because of it.
+    const allChanges = [
       ...compareUnreadFiles(views),
       ...(changes.length === 0
         ? []
@@ -72,7 +75,7 @@ export function compareFolders(
             markDerived,
           )),
     ];
-    return { changes: addPlays(all, runs), differences };
+    return { changes: addPlays(allChanges, runs), differences };
   });
 }
 

@@ -1,10 +1,9 @@
 /**
- * Decides what is shown of each changed line of a file or argument. Three things are hidden:
- *
+ * Decides what a review shows of each changed line of a file or argument. Three things are hidden:
  * - A value that reads a secret stays as its code, as in `password = {{ db_password }}`.
  * - A secret that is recognised in plain text becomes `<redacted>`.
- * - On a side that lacks a secret of the other one (`redactedSides`), a whole line becomes `<redacted>` if it may
- * have the plain text of that secret.
+ * - A whole line becomes `<redacted>` if it may have the plain text of a secret of the other side. When `pin 1234`
+ *   becomes `pin {{ vault_pin }}`, the old line is hidden. `redactedSides` has the sides on which that can happen.
  */
 import type { Input, Segment } from '../../analysis/host-files/model.js';
 import { once, oncePerObject } from '../../base/data/memo.js';
@@ -24,16 +23,16 @@ import { itemAt } from '../../base/data/arrays.js';
 type Value = Extract<Segment, { kind: 'value' }>;
 
 /**
- * The content of one side. A *segment* of a content is plain text, the value of a `{{ … }}`, a *hole* whose value only
- * a run knows, or an undecided `if` or `for`. Its *inputs* are the variables and files that it has read.
+ * The content of a file on one side. Each line has *pieces*, and each piece belongs to a *segment* of the content:
+ * plain text, the value of a `{{ … }}`, a *hole* whose value only a run knows, or an undecided (`open`) `if` or `for`.
  */
 export interface FileSide {
   readonly lines: readonly FileLine[];
-  /** The texts of all values and files that it has read. */
+  /** The texts of the *inputs*, which are the variables and files that the content has read. */
   readonly read: () => ReadonlySet<string>;
-  /** Its lines with code in place of their values, as `outlineOf` gives them. */
+  /** The lines with code in place of their values, as `outlineOf` gives them. */
   readonly outlines: () => ReadonlySet<string>;
-  /** Its lines with code in place of their values and holes, as `templateOf` gives them. */
+  /** The lines with code in place of their values and holes, as `templateOf` gives them. */
   readonly templates: () => ReadonlySet<string>;
 }
 
@@ -54,28 +53,33 @@ export function createLinePrinter(
   shows: Both<ValueTest>,
   { redactedSides, hideCopies, noteHidden }: HidingRules,
 ): (line: ChangedLine) => ShownLine {
-  const successors = mapBoth(sides, ({ lines }, key) =>
+  // The words that each side shows, against which the changed lines of the other side are checked.
+  const shownWords = mapBoth(sides, ({ lines }, key) =>
     once(() => {
-      const ofSide = changed
+      const changedOnSide = changed
         .filter((line) => line.key === key)
         .map(({ index }) => itemAt(lines, index));
-      return toSuccessor(lines, ofSide, shows[key]);
+      return collectShownWords(lines, changedOnSide, shows[key]);
     }),
   );
   return ({ key, index }) => {
     const fileLine = itemAt(sides[key].lines, index);
     const other = sides[otherOf(key)];
-    const { text: withCopies, hidden } = hideValues(fileLine, shows[key]);
-    const text = hideCopies[key](withCopies);
-    // A line is harmless if the other side has its template, or if it loses no word that may be a secret.
+    const { text: withoutValues, hidden } = hideValues(fileLine, shows[key]);
+    // `hideCopies` redacts each copy of a plain text that the change replaces with a secret, or the reverse.
+    const text = hideCopies[key](withoutValues);
+    // On a side that may have a secret in plain text, a line is hidden unless one of these clears it: it has no word,
+    // the other side has the same line apart from its values, it only lacks an undefined value, or the other side lacks
+    // none of its words that may be a secret.
     const mayBeSecret =
       redactedSides.has(key) &&
       /\w/.test(fileLine.text) &&
       !other.outlines().has(outlineOf(fileLine)) &&
       !onlyLacksValue(fileLine, other) &&
-      losesSecret(withCopies.replaceAll(redacted, ''), successors[otherOf(key)]());
-    if (mayBeSecret || text !== withCopies) noteHidden(key);
+      losesSecret(withoutValues.replaceAll(redacted, ''), shownWords[otherOf(key)]());
+    if (mayBeSecret || text !== withoutValues) noteHidden(key);
     if (mayBeSecret) return { key, text: redacted, hidden };
+    // The end of a secret with `isRest` is unclear, so it may hide the rest of a command. A note then says so.
     const hidesRest = fileLine.pieces.some(({ secrets }) => secrets.some(({ isRest }) => isRest));
     return { key, text: hidesRest ? text + restNote : text, hidden };
   };
@@ -110,7 +114,7 @@ export function openSide(segments: readonly Segment[], isCommand: boolean | unde
  * Collects the words of a side that may be shown. `losesSecret` compares a line of the other side with them, to find a
  * word that has gone and may be a secret.
  */
-function toSuccessor(
+function collectShownWords(
   lines: readonly FileLine[],
   changed: readonly FileLine[],
   shows: ValueTest,
@@ -136,8 +140,8 @@ function toSuccessor(
 }
 
 /**
- * A line with the code in place of each value. A hole that only names a variable is left empty, since a name is no
- * secret.
+ * A line with the code in place of each value, such as `port = {{ port }}`. A hole that only names a variable is left
+ * empty, since a name is no secret.
  */
 function outlineOf({ pieces }: FileLine): string {
   return pieces
@@ -187,8 +191,8 @@ function textOfPiece({ text, segment, secrets }: Piece, hidden: readonly Value[]
 }
 
 /**
- * A value is hidden if it reads a secret. A side that may have the plain text of a secret also hides the values that
- * the `other` side does not read.
+ * Returns the test for whether a value may be shown on the side `key`. A value is hidden if it reads a secret. A side
+ * that may have the plain text of a secret also hides the values whose inputs the `other` side does not read.
  */
 export function createValueTest(other: FileSide, key: SideKey, hiding: HidingRules): ValueTest {
   const isHidden = (input: Input): boolean =>

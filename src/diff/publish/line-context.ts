@@ -24,7 +24,7 @@ export function createContextFinder(
   const findHeading = createHeadingFinder(lines);
   const findBranch = createBranchFinder(lines);
   return (index) => {
-    // A condition may have the plain text of a secret.
+    // On the `redactedSides`, a condition may have the plain text of a secret, so then no branch is shown.
     const branch =
       namesBranches && redactedSides.size === 0 ? shorten(findBranch(index), maxWidth) : '';
     return {
@@ -39,15 +39,18 @@ export function createContextFinder(
  * shown.
  */
 function createHeadingFinder(lines: readonly FileLine[]): (index: number) => string {
-  let [next, heading] = [0, ''];
+  let nextIndex = 0;
+  let heading = '';
   return (index) => {
-    for (; next <= index; next++) {
-      const { text = '', pieces = [] } = lines[next] ?? {};
+    for (; nextIndex <= index; nextIndex++) {
+      const { text = '', pieces = [] } = lines[nextIndex] ?? {};
+      // Each piece of a line comes from a *segment* of the template: plain text, a value, or an undecided statement.
       const isPlain = pieces.every(
         ({ segment, secrets }) => segment.kind === 'text' && secrets.length === 0,
       );
       // A line that is a heading itself gets no heading above it.
-      if (/^\s*\[[\w .:"-]{1,60}\]\s*$/.test(text)) heading = isPlain && next < index ? text : '';
+      if (/^\s*\[[\w .:"-]{1,60}\]\s*$/.test(text))
+        heading = isPlain && nextIndex < index ? text : '';
     }
     return heading;
   };
@@ -60,19 +63,23 @@ function createHeadingFinder(lines: readonly FileLine[]): (index: number) => str
 function createBranchFinder(lines: readonly FileLine[]): (index: number) => string {
   /** For each open statement, the markers of its branches so far. */
   const statements: { readonly segment: unknown; readonly markers: string[] }[] = [];
-  let next = 0;
+  let nextIndex = 0;
   return (index) => {
-    for (; next < index; next++)
-      for (const { segment, text } of lines[next]?.pieces ?? []) {
+    for (; nextIndex < index; nextIndex++)
+      for (const { segment, text } of lines[nextIndex]?.pieces ?? []) {
+        // An `open` segment is an undecided `if` or `for`, and its pieces are markers such as `⟦if tls⟧`.
         if (segment.kind !== 'open') continue;
         const innermost = statements.at(-1);
         // All markers of one statement share a segment. It has one for each branch, and a last one such as `⟦endif⟧`,
         // which closes it.
         if (innermost?.segment !== segment) statements.push({ segment, markers: [text] });
-        else if (innermost.markers.push(text) > segment.branches.length) statements.pop();
+        else {
+          innermost.markers.push(text);
+          if (innermost.markers.length > segment.branches.length) statements.pop();
+        }
       }
     const markers = statements.at(-1)?.markers ?? [];
-    // An `else` says nothing without its `if`.
+    // The marker `⟦else⟧` says nothing without the one before it.
     const needed = /^.else.$/.test(markers.at(-1) ?? '') ? markers.slice(-2) : markers.slice(-1);
     return needed.map((marker) => showCondition(marker)).join(' … ');
   };

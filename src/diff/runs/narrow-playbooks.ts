@@ -1,14 +1,15 @@
 /**
- * Chooses the narrowest playbooks that are safe to suggest for a change. If it affects only `web.yml` here, that is
- * enough:
+ * Chooses the narrowest playbooks that are safe to suggest for a change. If the change affects only `web.yml` here, it
+ * is enough to run that:
  *
  *     # site.yml
  *     - import_playbook: base.yml
  *     - import_playbook: web.yml
  *
- * But `site.yml` takes its place if `web.yml` would do something else alone: it reads what `base.yml` sets, it gets a
- * condition or variables through the import, or a later play changes the same files. A *stop* is a task or another
- * place of a playbook.
+ * But `site.yml` is suggested if `web.yml` would do something else alone: it reads what `base.yml` sets, it gets a
+ * condition or variables through the import, or a later play changes the same files.
+ *
+ * These checks go through the `stops` of a playbook, which are its tasks and the starts of its plays, roles and files.
  */
 import { anyVariable } from '../../analysis/catalog/host-words.js';
 import { certainlyGathers } from '../../analysis/catalog/implicit-calls.js';
@@ -59,7 +60,8 @@ export function narrowPlaybooks(
     // A playbook is covered if a chosen one imports it.
     if ([...chosen.keys()].some((path) => listPaths(path).includes(candidate.path))) continue;
     const playbook = byPath.get(candidate.path);
-    for (const part of (playbook && split(calls, playbook, candidate)) ?? [candidate]) {
+    for (const part of (playbook && splitIntoImports(calls, playbook, candidate)) ?? [candidate]) {
+      // Several outer playbooks may lead to the same import, which then gets the affected hosts of them all.
       const merged = memo(chosen, part.path, () => ({ ...part, plays: new Map() }));
       for (const [play, hosts] of part.plays)
         merged.plays.set(play, new Set([...(merged.plays.get(play) ?? []), ...hosts]));
@@ -71,7 +73,7 @@ export function narrowPlaybooks(
 /**
  * Replaces `outer` with the narrowest import of each affected play that is safe alone. Undefined if a play has none.
  */
-function split(
+function splitIntoImports(
   calls: ComparedCalls,
   outer: Playbook,
   affected: AffectedPlaybook,
@@ -80,29 +82,31 @@ function split(
     .project()
     .playbooks.filter((inner) => inner !== outer && outer.paths.includes(inner.path))
     .sort((left, right) => left.paths.length - right.paths.length);
-  /** The share of an imported playbook in the change. Undefined if it is not safe alone. */
-  const toPart = oncePerObject((inner: Playbook): AffectedPlaybook | undefined => {
+  /** `affected`, cut down to the plays of an imported playbook. Undefined if that playbook is not safe alone. */
+  const narrowTo = oncePerObject((inner: Playbook): AffectedPlaybook | undefined => {
     const start = findImport(calls, outer, inner);
     if (start === undefined) return undefined;
     const end = start + inner.plays.length;
+    // `run.index` is the position of a stop's play in the outer playbook.
     const between = (from: number, to: number): readonly Stop[] =>
       affected.stops.filter(({ step: { run } }) => from <= run.index && run.index < to);
-    const parts = {
+    const around = {
       earlier: between(-Infinity, start),
       imported: between(start, end),
       later: between(end, Infinity),
     };
-    if (needsEarlier(calls, parts) || isTouchedLater(calls, parts)) return undefined;
+    if (needsEarlier(calls, around) || isTouchedLater(calls, around)) return undefined;
     const plays = [...affected.plays].filter(([play]) => play && inner.plays.includes(play));
-    return { ...affected, path: inner.path, stops: parts.imported, plays: new Map(plays) };
+    return { ...affected, path: inner.path, stops: around.imported, plays: new Map(plays) };
   });
   const parts = new Set<AffectedPlaybook>();
   const plays = [...affected.plays.keys()];
   const indexOf = (play: Play | undefined): number => (play ? outer.plays.indexOf(play) : -1);
   for (const play of plays.sort((left, right) => indexOf(left) - indexOf(right))) {
     const inner =
-      play && narrowestFirst.find((playbook) => playbook.plays.includes(play) && toPart(playbook));
-    const part = inner && toPart(inner);
+      play &&
+      narrowestFirst.find((playbook) => playbook.plays.includes(play) && narrowTo(playbook));
+    const part = inner && narrowTo(inner);
     if (part === undefined) return undefined;
     parts.add(part);
   }
@@ -121,25 +125,26 @@ function findImport(
   const start = outer.plays.indexOf(itemAt(inner.plays, 0));
   const restricts = (keywords: MapNode): boolean =>
     nodeAt(keywords, 'when') !== undefined || stringsIn([keywords]).includes('never');
-  const isSame = inner.plays.every(
+  // `imports` has, for each play, the keywords of the imports that lead to it. `outer` must add none that restricts.
+  const isImportedPlainly = inner.plays.every(
     (play, index) =>
       outer.plays[start + index] === play &&
       outer.imports[start + index]?.filter(restricts).length ===
         inner.imports[index]?.filter(restricts).length,
   );
   const folder = dirname(outer.path);
-  const beside = folder === dirname(inner.path) ? [] : sides.new.project().files.listNames(folder);
-  return isSame &&
-    !beside.some((name) => /^(?:(?:group|host)_vars|library|module_utils|\w+_plugins)$/.test(name))
-    ? start
-    : undefined;
+  const namesBesideOuter =
+    folder === dirname(inner.path) ? [] : sides.new.project().files.listNames(folder);
+  const suppliesPlays = (name: string): boolean =>
+    /^(?:(?:group|host)_vars|library|module_utils|\w+_plugins)$/.test(name);
+  return isImportedPlainly && !namesBesideOuter.some(suppliesPlays) ? start : undefined;
 }
 
 /** The stops of an imported playbook, and those before and after it in the outer one. */
-type Parts = Readonly<Record<'earlier' | 'imported' | 'later', readonly Stop[]>>;
+type StopsAroundImport = Readonly<Record<'earlier' | 'imported' | 'later', readonly Stop[]>>;
 
 /** Whether the imported playbook may read the groups, facts, results or fetched files of an earlier play. */
-function needsEarlier(calls: ComparedCalls, { earlier, imported }: Parts): boolean {
+function needsEarlier(calls: ComparedCalls, { earlier, imported }: StopsAroundImport): boolean {
   if (earlier.length === 0) return false;
   // `joins` has the `group_by` and `add_host` tasks of a play.
   if (earlier.some((stop) => stop.step.run.joins.length > 0 || fetchesFile(stop))) return true;
@@ -157,8 +162,8 @@ function needsEarlier(calls: ComparedCalls, { earlier, imported }: Parts): boole
     onSameHosts.some(
       ({ step: { task } }) => task && /(?:_facts|getent)$/.test(callOf(task).module),
     );
-  // The names that the imported playbook must not read. One that it registers itself is harmless, and `anyVariable`
-  // stands for a computed name.
+  // The imported playbook must not read these names in any way. A name that it registers itself is harmless, and
+  // `anyVariable` stands for a computed name. `ofOthers` below tests the names that it reads through `hostvars`.
   const anywhere = (name: string): boolean =>
     (needsFacts && isFact(name)) ||
     (setOnSameHosts.has(name) && !registered.has(name)) ||
@@ -186,11 +191,18 @@ function selectOnHostsOf(stops: readonly Stop[], others: readonly Stop[]): reado
 const maxVisits = 3000;
 
 const pathKeys = ['dest', 'path', 'destfile'];
-/** Makes a catalog evaluate only the arguments that give the path of a call. */
-const ofPaths = { onlyArguments: /^(?:dest|path|state$|_)/ };
+/** With these options, only the arguments that give the path of a task are evaluated. */
+const onlyPaths = { onlyArguments: /^(?:dest|path|state$|_)/ };
 
-/** Whether a later play may change a path that the imported playbook changes, other than with the same call. */
-function isTouchedLater({ compared }: ComparedCalls, { imported, later }: Parts): boolean {
+/**
+ * Whether a later play may change a path that the imported playbook changes, as when `web.yml` copies a file that a
+ * later `lineinfile` edits. It does not count if the later play repeats the very same task with the same arguments.
+ */
+function isTouchedLater(
+  { compared }: ComparedCalls,
+  { imported, later }: StopsAroundImport,
+): boolean {
+  // A *catalog* gives the calls of a task on a host: the uses of its module, with the arguments evaluated.
   const catalog = compared.catalogs.new;
   const listWriters = (stops: readonly Stop[], others: readonly Stop[]): readonly Step[] =>
     selectOnHostsOf(stops, others).flatMap(({ kind, step }) =>
@@ -206,7 +218,7 @@ function isTouchedLater({ compared }: ComparedCalls, { imported, later }: Parts)
   if (hosts.length * (writers.length + laterWriters.length) > maxVisits) return true;
   // Equal calls have equal digests. The handlers that they notify do not matter here.
   const { digestOf } = createComparer(compared, () => '');
-  const catalogOfPaths = openCatalog(catalog.plays, ofPaths);
+  const catalogOfPaths = openCatalog(catalog.plays, onlyPaths);
   return hosts.some((host) => {
     const listCalls = ({ callsOf }: Catalog, step: Step): readonly Call[] =>
       callsOf(step)(host).filter((entry) => entry.kind === 'call');
@@ -229,13 +241,14 @@ function namesPath(task: Task): boolean {
   const { module, entries } = callOf(task);
   return (
     !/^(?:stat|find|fetch|wait_for)$/.test(module) &&
+    // Without arguments that can be listed, only the name of the module is left to decide.
     (entries.length === 0
       ? /^(?:copy|template|file|lineinfile)$/.test(module)
       : entries.some(({ key }) => pathKeys.includes(key)))
   );
 }
 
-/** Empty for a folder, which any number of tasks may create. */
+/** The path that a call changes. Empty for a folder, which any number of tasks may create. */
 function pathOf({ args }: Call): string {
   const path = pathKeys.map((key) => args.get(key)).find(Boolean);
   return textOfArgument(args.get('state')) === 'directory' ? '' : nameOf(segmentsOf(path) ?? []);

@@ -25,9 +25,10 @@ export function createOriginTest(
   isPublished: boolean,
 ): SecretTest {
   const isUnreadable = createFileTest(system, origins, project, isPublished);
-  // A value that is read from another inventory, an *upstream*, has the place of its reference here. So if it comes
-  // from a hidden file there, it can only be recognised by its text.
-  const listOfUpstreams = once(() =>
+  // A typed inventory may read a value of another one, its *upstream*, with a reference such as `${network.vpc_id}`.
+  // The value then has the place of the reference. So if it comes from a hidden file of the upstream, it can only be
+  // recognised by its text. `uses` are the references, and `steps` lead to where each value is written.
+  const listHiddenUpstreamTexts = once(() =>
     [...loaded.old.side.uses, ...loaded.new.side.uses].flatMap(
       ({ result, scalar, origins: steps }) => {
         const isHidden = steps().some(({ state, exported }) =>
@@ -41,12 +42,12 @@ export function createOriginTest(
   return (_path, { value }, file) =>
     file !== undefined &&
     (isUnreadable(file) ||
-      listOfUpstreams().some(
+      listHiddenUpstreamTexts().some(
         (hidden) => hidden.file === file && hasCopy(String(value), hidden.text),
       ));
 }
 
-/** A short text counts only as a whole value. */
+/** Whether a value contains a hidden text. A short text counts only if it is the whole value. */
 function hasCopy(value: string, text: string): boolean {
   return text.length < 4 ? value === text : value.includes(text);
 }
@@ -63,24 +64,24 @@ function createFileTest(
   const extraFiles = once(() => new Set(listExtraFiles(analysis.files)));
   const isInstalled = (path: string): boolean =>
     sides.some((side) => side.isInstalled(path)) || isInstalledContent(project, path);
-  const test = (file: string): boolean => {
+  const mustHide = (file: string): boolean => {
     // A name that is no path is hidden if it stands for the text of `-e`, or is the URL of a state on a server.
     if (!isAbsolute(file)) return /^-e|:\/\//.test(file);
     const isExtra = extraFiles().has(file);
     // If a side is a plain folder, Git cannot say what is private, and only the files of `-e @FILE` are hidden.
     if (repository === undefined || sides.some(({ kind }) => kind === 'path')) return isExtra;
     const states = sides.map((side) =>
-      listFiles(side)(system).get(side.analysis.files.system.realPath(file)),
+      listFileStates(side)(system).get(side.analysis.files.system.realPath(file)),
     );
     if (states.includes('filtered')) return true;
     if (states.includes('tracked')) return false;
     if (states.includes('untracked')) return isPublished || isExtra;
-    // Git does not list the file. It is readable only if it is installed content, or belongs to a project that lies
-    // around the compared repository.
+    // Git does not list the file, which is therefore ignored or outside the repository. It is readable only if it is in
+    // an installed role or collection, or in a project that lies around the repository.
     const isInProject = !isWithin(repository.root, file) && isForeign?.(file) === false;
     return !isInProject && !isInstalled(file);
   };
-  return oncePerKey(test);
+  return oncePerKey(mustHide);
 }
 
 /**
@@ -95,8 +96,11 @@ function isInstalledContent({ plays }: PlaySide, path: string): boolean {
 /** `filtered` files pass through a filter of Git, as with git-crypt. Ignored files have no state. */
 type FileState = 'tracked' | 'untracked' | 'filtered';
 
-/** The files of a side, without those of its submodules. If Git fails there are none, so that all values are hidden. */
-const listFiles = oncePerObject(({ repository, commit }: Snapshot) =>
+/**
+ * Maps each file of a side to its state, without the files of submodules. If Git fails, the map is empty, so that all
+ * values are hidden.
+ */
+const listFileStates = oncePerObject(({ repository, commit }: Snapshot) =>
   oncePerObject((system: System): ReadonlyMap<string, FileState> => {
     if (repository === undefined) return new Map();
     const { root } = repository;

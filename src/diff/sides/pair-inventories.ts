@@ -1,10 +1,10 @@
 /**
  * Finds all inventories of two revisions or two folders, and pairs them up, for a `diff` of several. Each side is
- * searched on its own, so an inventory may exist on one side only. Between revisions, each pair also learns which
- * changed files affect it.
+ * searched on its own: if a change adds `envs/test/hosts` beside `envs/prod/hosts`, there are two pairs, and the old
+ * side of one has no inventory. Between revisions, each pair also gets the changed files that affect it.
  *
- * An *environment* is the list of sources that Ansible merges for a run, and a `Member` is one that the search has
- * found. An inventory is *absent* if neither side has its sources.
+ * An `Environment` is the list of sources that Ansible merges for a run, and a `Member` is an environment that the
+ * search has found.
  */
 import { isAbsolute, join, resolve } from 'node:path';
 import { describeEnvironment, type Environment } from '../../ansible/environments/environment.js';
@@ -84,6 +84,7 @@ export interface PairOptions {
   readonly areProjects?: boolean;
 }
 
+/** The operands of the command line, sorted into paths and revisions. */
 export interface SortedOperands {
   readonly paths: readonly string[];
   readonly revisions: readonly string[];
@@ -107,35 +108,39 @@ export async function pairInventories(
   const [oldFolder = '', newFolder = ''] = paths;
   if (areSides) return pairFolders(machine, { old: oldFolder, new: newFolder }, options);
   // The files and folders to search, as the user wrote them.
-  const words = files.length + paths.length === 0 ? [system.project ?? '.'] : [...files, ...paths];
+  const searchedPaths =
+    files.length + paths.length === 0 ? [system.project ?? '.'] : [...files, ...paths];
   const comparison = comparisonOf(system, revisions, true);
-  const chosen = await chooseRepository(machine, {
+  const chosenRepository = await chooseRepository(machine, {
     ...play,
-    paths: words.map((word) => resolve(system.cwd, word)),
+    paths: searchedPaths.map((word) => resolve(system.cwd, word)),
     operands: [comparison.old, comparison.new],
     // The search only starts in another repository if the user names a path there.
     isNamed: true,
     mayLackHistory: files.length > 0,
   });
-  if (!chosen.ok) return fail(withPathHelp(system, chosen.error, revisions));
-  // Only several operands have to be in the repository. It was chosen for a single one, and `-i` may point anywhere.
+  if (!chosenRepository.ok) return fail(withPathHelp(system, chosenRepository.error, revisions));
+  // Several paths must all lie in the repository. A single path needs no check, since the repository was chosen for it,
+  // and `-i` may point anywhere.
   const range = await resolveRangeIn(
     system,
-    chosen.value,
-    words.length > 1 ? paths : [],
+    chosenRepository.value,
+    searchedPaths.length > 1 ? paths : [],
     revisions,
   );
   if (!range.ok) return range;
   const { repository, changed } = range.value;
+  // A *snapshot* gives the files of one side, from a revision or from the working tree.
   const snapshots = await openSnapshots(machine, repository, range.value);
   if (!snapshots.ok) return snapshots;
   const search = {
-    operands: resolveSources(system, words).map((path) => followFolders(system, path)),
+    operands: resolveSources(system, searchedPaths).map((path) => followFolders(system, path)),
     // The first `flagCount` operands are the values of `-i`.
     flagCount: files.length,
     isRecursive,
     hasPassword,
     assume,
+    // Nested projects are only added without `--playbook`.
     addsNested: play.playbooks.length === 0,
     changed,
   };
@@ -143,7 +148,7 @@ export async function pairInventories(
   let failure: SearchFailure | undefined = listed.old.failure ?? listed.new.failure;
   // A listing is incomplete if an operand leads to no inventory. That is an error only if it does so on both sides.
   if (!listed.old.isComplete && !listed.new.isComplete)
-    failure ??= findEmptyOperand(machine, snapshots.value, search, words);
+    failure ??= findEmptyOperand(machine, snapshots.value, search, searchedPaths);
   if (failure !== undefined) return fail(failure);
   const members = mapBoth(listed, (side) => side.members);
   const pairs = openPairs(snapshots.value, members, { old: system, new: system });
@@ -151,8 +156,8 @@ export async function pairInventories(
 }
 
 /**
- * Gives each pair its `causes`, the changed files that affect it. An inventory that neither side has gets none, but
- * keeps in `changed` the files that it would read.
+ * Gives each pair its `causes`, the changed files that affect it. An inventory is *absent* if neither side has its
+ * sources. Such an inventory gets no causes, but keeps in `changed` the files that it would read.
  */
 function addCauses(
   system: System,
@@ -163,29 +168,29 @@ function addCauses(
   const [first] = pairs;
   if (first === undefined) return [];
   // All pairs have the same files on their new side, so any of them serves.
-  const findAffected = (environments: readonly Environment[]): Affected =>
+  const findAffected = (environments: readonly Environment[]): AffectingFiles =>
     affectedEnvironments(
       first.new.analysis.files,
       environments,
       environments.length === 0 ? [] : changed,
       { playbooks, machine: system },
     );
-  const affected = findAffected(pairs.flatMap(listEnvironments));
+  const filesByEnvironment = findAffected(pairs.flatMap(listEnvironments));
   // The files that would affect each absent inventory, if it had its sources.
-  const ofAbsent = findAffected(pairs.filter(isAbsent).map(({ expected }) => expected.new));
+  const filesOfAbsent = findAffected(pairs.filter(isAbsent).map(({ expected }) => expected.new));
   const isPartOfInventory = ({ role }: AffectingFile): boolean =>
     ['inventory', 'include', 'hosts', 'state', 'variables'].includes(role);
   // A file that is part of some inventory matters only to the inventories that it affects.
   const inventoryFiles = new Set(
-    [...affected.values()]
+    [...filesByEnvironment.values()]
       .flat()
       .filter(isPartOfInventory)
       .map(({ file }) => file),
   );
   return pairs.map((pair) => {
-    const causes = joinCauses(pair, affected);
+    const causes = listCausesOfPair(pair, filesByEnvironment);
     const causingFiles = new Set(
-      (causes ?? ofAbsent.get(pair.expected.new))?.map(({ file }) => file),
+      (causes ?? filesOfAbsent.get(pair.expected.new))?.map(({ file }) => file),
     );
     const mayMatter = (file: string): boolean =>
       causingFiles.has(file) || !inventoryFiles.has(file);
@@ -244,9 +249,9 @@ function pairFolders(
 }
 
 /**
- * Gives each pair of inventories its two sides. If the search has found one on a single side, the other side looks at
- * the same paths, since it may have a file there that the search skips, such as one without hosts. `viewpoints` are the
- * folders from which the paths of each side are named.
+ * Gives each pair of inventories its two sides. If the search has found an inventory on a single side, the other side
+ * looks at the same paths, since it may have a file there that the search skips, such as one without hosts.
+ * `viewpoints` are the folders from which the paths of each side are named.
  */
 function openPairs(
   snapshots: Both<Snapshot>,
@@ -258,13 +263,13 @@ function openPairs(
   for (const pair of pairMembers(members, roots)) {
     const member = pair.new ?? pair.old;
     if (member === undefined) continue;
-    // `expected` has the environment of each side. The side without a member gets that of the other, moved to its own
-    // root.
     const foundOn = pair.new ? 'new' : 'old';
+    // `expected` has the environment of each side. A side on which the search has not found the inventory gets the
+    // environment of the other side, moved to its own root.
     const expected = mapBoth(pair, (ofSide, key) =>
       ofSide
         ? narrowEnvironment(ofSide)
-        : move(narrowEnvironment(member), roots[foundOn], roots[key]),
+        : moveEnvironment(narrowEnvironment(member), roots[foundOn], roots[key]),
     );
     const origins = mapBoth(snapshots, (snapshot, key) => {
       const wanted = expected[key];
@@ -272,7 +277,8 @@ function openPairs(
       const environment = pair[key] ? wanted : borrowEnvironment(snapshot.analysis.files, wanted);
       return { ...snapshot, target: mainSourceOf(wanted) ?? '', environment };
     });
-    // A nested project that uses the inventory of an outer one (a `borrower`) keeps its name, which already says so.
+    // A `borrower` is a nested project that uses the inventory of an outer one. It keeps the name that the search gave
+    // it.
     const { path, environment } = member;
     const file = environment.borrower
       ? member.name
@@ -284,7 +290,7 @@ function openPairs(
 }
 
 /** The same environment in another copy of the project. A source that is not absolute is a list of hosts. */
-function move(environment: Environment, from: string, to: string): Environment {
+function moveEnvironment(environment: Environment, from: string, to: string): Environment {
   const { config, borrower } = environment;
   const moved = (path: string): string => (isAbsolute(path) ? movePath(path, from, to) : path);
   return {
@@ -301,11 +307,15 @@ function listEnvironments(pair: Origins): readonly Environment[] {
   return [current, areEqual ? undefined : old].filter((environment) => environment !== undefined);
 }
 
-type Affected = ReadonlyMap<Environment, readonly AffectingFile[]>;
+type AffectingFiles = ReadonlyMap<Environment, readonly AffectingFile[]>;
 
-function joinCauses(pair: Origins, affected: Affected): readonly AffectingFile[] | undefined {
+/** The changed files that affect either side of a pair, sorted by name. Undefined if there are none. */
+function listCausesOfPair(
+  pair: Origins,
+  filesByEnvironment: AffectingFiles,
+): readonly AffectingFile[] | undefined {
   const environments = listEnvironments(pair);
-  const causes = environments.flatMap((environment) => affected.get(environment) ?? []);
+  const causes = environments.flatMap((environment) => filesByEnvironment.get(environment) ?? []);
   const distinct = firstOfEach(causes, ({ file }) => file);
   return distinct.length === 0 ? undefined : distinct.toSorted(byText(({ file }) => file));
 }

@@ -1,7 +1,9 @@
 /**
- * Searches for the inventories to compare, where the command line of `diff` and Ansible's settings do not lead to one.
- * The search covers both sides, and may go on to the project above the working directory. Each function returns what it
- * has found, or a `Choice` that settles the matter, such as a refusal or another project in which to start again.
+ * Searches for the inventories to compare, if neither the command line of `diff` nor Ansible's settings lead to one. In
+ * a project without an `ansible.cfg`, it may find `envs/staging/hosts` and `envs/prod/hosts`. The search covers both
+ * sides, and may go on to the project above the working directory.
+ *
+ * The answer is a `Choice`: the inventories, an error (`refusal`), or another project in which the caller starts again.
  */
 import { basename, dirname } from 'node:path';
 import { findFormat } from '../../ansible/environments/source-format.js';
@@ -34,8 +36,11 @@ import { findLostInventory } from './lost-inventory.js';
 import type { UsualSides } from './usual-sides.js';
 
 /**
- * Searches for inventories, because neither side has the default one. Undefined if the user has named the absent
- * inventory, or if the project has nothing to compare.
+ * Searches for inventories, because neither side has the default one. There are two searches:
+ * 1. One on disk, which gives `guessed`: the single inventory that the user must mean.
+ * 2. One in both revisions, which gives `listed`. It is skipped if the guess can be trusted.
+ *
+ * The result is undefined if the user has named the absent inventory, or if the project has nothing to compare.
  */
 export async function searchInstead(
   machine: Machine,
@@ -44,22 +49,23 @@ export async function searchInstead(
 ): Promise<Choice | undefined> {
   if (!isDefault) return undefined;
   const { system } = machine;
-  // `located` fails if this machine has no default inventory. Only then are its files searched.
+  // `located` fails if the files on disk have no default inventory. Only then are they searched.
   const project = located.ok || forbidsSearch(request) ? undefined : findProject(system);
-  // The search sets `system.project` if the project lies above the working directory. `findPairs` may go there later.
+  // `system.project` is set if the project lies above the working directory. `findPairs` may go there later.
   const isHere = project !== undefined && project.system.project === undefined;
-  const guessed = isHere ? startWithMeant(request, project) : undefined;
-  // The inventory that this machine suggests is taken, unless the change edits an `ansible.cfg`.
-  if (guessed !== undefined && !(await editsSettings(system, origins))) return guessed;
+  const guessed = isHere ? startWithGuess(request, project) : undefined;
+  // The guess is trusted unless the change edits an `ansible.cfg`, which may have named another inventory before.
+  if (guessed !== undefined && !(await editsAnsibleCfg(system, origins))) return guessed;
   // Both sides are searched as with `--recursive`. The user has named no path, so all operands are revisions.
-  const sorted = {
+  const onlyRevisions = {
     paths: [],
     revisions: request.options.operands,
     areSides: false,
     areSeveral: true,
   };
-  const listed = await findPairs(machine, request, sorted, { recursive: true });
-  // The search has found no list. Its refusal is dropped, so that the caller reports the missing default inventory.
+  const listed = await findPairs(machine, request, onlyRevisions, { recursive: true });
+  // `findPairs` gives a `Choice` if it has found no inventory. An error is dropped, so that the caller reports the
+  // missing default inventory instead.
   if (isChoice(listed)) return guessed ?? (listed.kind === 'project' ? listed : undefined);
   // The guess is given up only if the edited `ansible.cfg` has ceased to name an inventory, which must be reported.
   if (guessed !== undefined && !listed.some(findLostInventory)) return guessed;
@@ -75,20 +81,21 @@ async function chooseAmong(
   const { system } = machine;
   const [only, second] = pairs;
   if (only === undefined) return undefined;
-  // With `--run-sources`, the result is only taken if neither side has any of the inventories, since nothing can run
-  // then.
+  // With `--run-sources`, a search must not choose a source to run. Its result is only taken if all inventories are
+  // *absent*, which means that neither side has their sources.
   if (forbidsSearch(request) && !pairs.every(isAbsent)) return undefined;
   if (second !== undefined) return { kind: 'inventories', pairs, areRequired: true };
 
-  if (hasOtherSettings(machine, only) || isUnrecognized(only)) return undefined;
+  if (isNamedByUnusedConfig(machine, only) || isUnrecognized(only)) return undefined;
   if (!isAbsent(only)) notify(system, `using \`${only.file}\`, the only inventory here`);
+  // The inventory is completed with its sources that are missing, or that are kept out of Git.
   return await chooseSole(
     system,
     withMissingSources(settlePrivateSources(machine, only, request.options)),
   );
 }
 
-async function editsSettings(system: System, origins: UsualSides['origins']): Promise<boolean> {
+async function editsAnsibleCfg(system: System, origins: UsualSides['origins']): Promise<boolean> {
   const changed = await askGitForChanges(system, origins);
   return changed.ok && changed.value.some((path) => basename(path) === 'ansible.cfg');
 }
@@ -112,6 +119,7 @@ export async function findPairs(
   if (above !== undefined) return above;
   const assumed = await pairInventories(machine, sorted, { ...options, assume: assumeInventory });
   if (!assumed.ok) return refusal(pairs.error);
+  // An assumed inventory may have a made-up path, which is not shown.
   return assumed.value.map((pair) =>
     pair.file.endsWith(noInventory) ? { ...pair, file: 'no inventory' } : pair,
   );
@@ -124,7 +132,7 @@ function lookUpward(system: System, request: SideChoiceRequest): Choice | undefi
   const project = findProject(system);
   const above = project.system;
   if (above.project === undefined) return undefined;
-  const guessed = request.options.recursive ? undefined : startWithMeant(request, project);
+  const guessed = request.options.recursive ? undefined : startWithGuess(request, project);
   if (guessed !== undefined) return guessed;
   notify(system, `using the project in \`${displayName(above, above.project)}\``);
   return { kind: 'project', system: above, request };
@@ -134,7 +142,7 @@ function lookUpward(system: System, request: SideChoiceRequest): Choice | undefi
  * Starts again with the one inventory of the project that the user must mean, as `explain` does. Undefined if there is
  * no such inventory.
  */
-function startWithMeant(
+function startWithGuess(
   request: SideChoiceRequest,
   project: FoundProject,
 ): ProjectStart | undefined {
@@ -166,7 +174,7 @@ function isUnrecognized(pair: InventoryPair): boolean {
 }
 
 /** Whether the inventory is named only by an `ansible.cfg` that Ansible would not use. */
-function hasOtherSettings({ system, analysis }: Machine, { member }: InventoryPair): boolean {
+function isNamedByUnusedConfig({ system, analysis }: Machine, { member }: InventoryPair): boolean {
   const { origin, config } = member.environment;
   if (origin !== 'configured' || config === undefined) return false;
   if (config === analysis.files.config().file?.path) return false;

@@ -1,8 +1,12 @@
 /**
- * The result of comparing the tasks of both sides: the calls that differ, and a record of what was evaluated or left
- * out. A *call* is one use of a module on one host, a *step* is a task or the start of a play, role or file, and a
- * *cause* is a changed variable, group, file or task. The result holds secrets, so only `publish/` may turn it into
- * words.
+ * The result of comparing the tasks of the old and the new side. Its main part is a list of `Difference`s, each with
+ * the old and the new *call* of a task: one use of its module on one host, with the arguments evaluated. If `version`
+ * changes from 1 to 2, this task gives one difference for each host, with the calls `name=app-1` and `name=app-2`:
+ *
+ *     - package: {name: "app-{{ version }}"}
+ *
+ * The rest records what was evaluated and what was left out. The result holds secrets, so only `publish/` may turn it
+ * into words.
  */
 
 import type { Catalog } from '../../analysis/catalog/catalog.js';
@@ -32,22 +36,23 @@ export interface Difference {
   readonly comparer: CallComparer;
   /** Set if the play has no hosts, and was followed for a made-up one: the pattern of the play. */
   readonly standIn: string | undefined;
-  /** The parts of the change that reach the calls on this host. */
+  /** The changed variables, groups, files and tasks that reach the calls on this host. */
   readonly causes: Causes;
   /** Whether the call runs at another place among the other calls of the host. */
   readonly hasMoved: Verdict;
   /** Set if the calls look the same: the changed variables and files that an unevaluated part of them may read. */
   readonly suspects?: readonly string[];
 
-  /** Set if it may only look different, because a side cannot read this file or role. */
+  /** Set if the calls may only look different: the file or role that one side cannot read. */
   readonly hiddenBy?: string | undefined;
   /** True for a call without a counterpart, if the host runs its whole role or play on only this side. */
   readonly isOfRole?: boolean;
-  /** True if its whole play is added or removed, and the other side has its role in another play. */
+  /** True if the whole play of the call is added or removed, and the other side has the role in another play. */
   readonly isRepeat?: boolean;
   /**
    * For an item of a loop that only one side has: a call that the other side makes at the same task, for another item.
-   * It shows that the task itself remains. An item that only a run knows is preferred, since it may be the same one.
+   * That call shows that the task itself remains. An item that only a run knows is preferred, since it may turn out to
+   * be the missing item.
    */
   readonly fellow?: Call | undefined;
   /**
@@ -61,7 +66,10 @@ export interface Difference {
   readonly switches?: readonly string[];
   /** Set if the difference only says that the order between hosts changes. */
   readonly move?: Move;
-  /** Set if the calls differ. Gives the old step at which to look up the variables that the new call would have had. */
+  /**
+   * Set if the calls differ. Gives the place in the old playbook at which to look up the variables that the new call
+   * would have had there. A `Step` is such a place: a task, or the start of a play, role or file.
+   */
   readonly findOldStep?: () => Step | undefined;
   /** Set by `../failures/` if the new call has a fault that the change may have caused. */
   readonly failure?: Failure | undefined;
@@ -78,7 +86,7 @@ export interface FaultyCall {
   readonly difference: Difference;
   /** The same task on the old side, or else the nearest earlier step that the host got to there. */
   readonly findOldStep: () => Step | undefined;
-  /** Its task on the old side, also if that is edited. It may be called only after all hosts are compared. */
+  /** The place of the task in the old playbook, even if edited. Call this only after all hosts are compared. */
   readonly findOldStop: () => Stop | undefined;
   readonly oldCalls: OldCalls;
 }
@@ -87,11 +95,9 @@ export interface FaultyCall {
 export interface Failure {
   readonly reason: FailureReason;
   readonly missingName: MissingName<Loss> | undefined;
-  /** True if it stops the gate: it is new and ends every run, or the change has taken away what the call needs. */
+  /** True if it fails `--fail-on`: it is new and ends every run, or the change has taken away what the call needs. */
   readonly isNewFailure: boolean;
-  /**
-   * For `--fail-on warning`: true if it is new, and ends the runs that get to it. Only a run decides whether one does.
-   */
+  /** For `--fail-on warning`: true if the failure is new, but only a run decides whether a host gets to it. */
   readonly isNewIfReached: boolean;
   /** Whether the old side failed in the same way, perhaps on other hosts. Finding out may take work. */
   readonly isOld?: () => boolean;
@@ -99,6 +105,7 @@ export interface Failure {
   readonly isShown: boolean;
 }
 
+/** A change of order that involves several hosts. */
 export type Move =
   /** A task or a play runs on the other side of one that other hosts run. */
   | {
@@ -113,13 +120,16 @@ export type Move =
 
 /** The conditions of a task on both sides, with those of the blocks, includes and role entries around it. */
 export interface EditedCondition extends Both<readonly string[]> {
-  /** True if the edit is in one of those around it. */
+  /** True if the edited condition is that of a block, include or role entry around the task. */
   readonly isInherited: boolean;
   /** True if nothing else in the task is edited. */
   readonly isOnlyEdit: boolean;
 }
 
-/** A playbook whose two sides are lined up in rows, with the causes that reach each row. */
+/**
+ * A playbook whose two sides are lined up as in a side-by-side diff. A *row* has the same task, or another place, on
+ * both sides or on one. `byRow` has the parts of the change that reach each row.
+ */
 export interface AlignedPlaybook extends PlaybookPair {
   readonly rows: readonly Row[];
   readonly byRow: readonly Causes[];
@@ -135,11 +145,11 @@ export interface CatalogDiff {
 
   /** Equal calls whose tasks are written differently. */
   readonly rewritten: Map<Node, Both<Call>>;
-  /** For each step that a cause reaches, the calls of each host. */
+  /** For each step that the change reaches, the calls of each host. */
   readonly reached: Both<Map<Step, Map<string, readonly Call[]>>>;
   /** The steps that only one side has in this form, or that a changed file reaches. */
   readonly touched: Set<Step>;
-  /** The causes that reach each step, on any host. */
+  /** The parts of the change that reach each step, on any host. */
   readonly causes: Map<Step, Causes>;
   /** The handlers whose calls differ, each with the hosts on which nothing notifies it. */
   readonly idleHandlers: Map<Step, Set<string>>;
@@ -147,11 +157,11 @@ export interface CatalogDiff {
   readonly isEdited: CallComparer['isEdited'];
   readonly work: WorkCounter;
   /**
-   * Set for a gate, that is, with `--fail-on`. Past the limit on calls, only the differences that pass this test are
-   * kept.
+   * Set with `--fail-on`, which makes `diff` a *gate*. It tests whether a difference may fail the gate. Past the limit
+   * on the number of calls, only such differences are kept.
    */
   readonly mayStopGate: ((difference: Difference) => boolean) | undefined;
-  /** For each limit that the work has exceeded: the hosts that were left out, and a step of the first such playbook. */
+  /** For each exceeded limit: the hosts that were left out, and a step of the first playbook in which that happened. */
   readonly leftOut: Map<WorkLimit, { readonly step: Step; readonly hosts: Set<string> }>;
   /**
    * The hosts with tasks that were not evaluated, because the change reaches them only through a lookup that may read
@@ -193,7 +203,8 @@ export function startWork(compared: CatalogDiff): MayEvaluate {
 }
 
 /**
- * The causes that may reach a row which was not evaluated. Their effect is unknown, so they must not count as harmless.
+ * The parts of the change that may reach a row which was not evaluated. Their effect is unknown, so they must not count
+ * as harmless.
  */
 export function findUnfollowed({ hiddenCauses, leftOut }: CatalogDiff, origins: Origins): Causes {
   const ofHosts = [...leftOut.values()].flatMap(({ hosts }) => [...hosts].map(origins.ofHost));

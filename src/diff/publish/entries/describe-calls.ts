@@ -69,12 +69,20 @@ export function describeDifference(
       status: 'moved',
       lines: [describeMove(difference.move, call)],
     });
+  // A *finding* is the status with its lines. The next steps amend it: for a condition that gives no boolean, for a
+  // failure, and for a task that needs `-e`.
   const finding =
     old && current
       ? comparePair(difference, { old, new: current }, isInFiles, hiding)
       : describeLone(difference, call, isInFiles, hiding);
-  const whole = withFailure(difference, finding && withRefusal(difference, finding, hiding));
-  return whole && toDescription(difference, call, withSwitches(difference, call, whole));
+  const findingWithFailure = withFailure(
+    difference,
+    finding && withRefusal(difference, finding, hiding),
+  );
+  return (
+    findingWithFailure &&
+    toDescription(difference, call, withSwitches(difference, call, findingWithFailure))
+  );
 }
 
 /** Gives the finding of a failing call the status "fails". It keeps its lines. */
@@ -122,9 +130,11 @@ export function describeSwitches(difference: Difference, { step }: Call): string
 /** Adds to a finding all that the entry says about the task itself: its name, place, conditions and handlers. */
 function toDescription(difference: Difference, call: Call, finding: Finding): CallDescription {
   const { step, span, role, tags, conditions } = call;
-  // The tag `never` has a field of its own, and a made-up host is assumed to be in its play.
-  const open = conditions.filter(
-    (doubt) => doubt.kind !== 'never' && (doubt.kind !== 'play' || difference.host !== otherHost),
+  // Two of the conditions that only a run decides are not shown: the tag `never`, which has the field `onlyWith`, and
+  // whether the made-up host of a play without hosts (`otherHost`) is in that play.
+  const shownConditions = conditions.filter(
+    (condition) =>
+      condition.kind !== 'never' && (condition.kind !== 'play' || difference.host !== otherHost),
   );
   // A move that is not certain gets a condition, so that the entry does not count as a certain change.
   const mayHaveMoved = finding.status === 'moved' && difference.hasMoved === 'may';
@@ -132,11 +142,11 @@ function toDescription(difference: Difference, call: Call, finding: Finding): Ca
     ...classifyCall(call),
     name: nameOfCall(call),
     role,
-    // For a removed item of a loop, `fellow` is another item on the new side, which has the place where the task still
-    // is.
+    // If only an item of a loop is removed, the task is still there. `fellow` is the call for another item on the new
+    // side, and has the new place of the task.
     span: difference.calls.new ? span : (difference.fellow?.span ?? span),
 
-    ...publishGuards(open),
+    ...publishGuards(shownConditions),
 
     isHandler: step.isHandler,
     isEdited: step.task !== undefined && isStepEdited(difference, step),
@@ -161,6 +171,7 @@ function classifyCall({ gap, step, module }: Call): Subject {
  * it may read.
  */
 function describeSuspects(call: Call, suspects: readonly string[]): string {
+  // The unread part is a missing role or file, or else a template that could not be rendered.
   const cause =
     call.gap?.message ??
     listUnrendered(call)[0]?.gap.message.replace(/^the content of `.*?` is unknown: /, '') ??
@@ -220,7 +231,8 @@ function explainAbsence({ gap }: Call): UnreadPart['absence'] {
 }
 
 /**
- * Lists what differs between two calls: arguments and keywords, the contents of files, other traits, and conditions.
+ * Lists what differs between two calls: their arguments and keywords (the *parts*), the contents of their files, other
+ * traits such as the module, and their conditions.
  */
 function describeUnequal(
   difference: Difference,
@@ -230,30 +242,33 @@ function describeUnequal(
 ): Finding | undefined {
   const { comparer, hasMoved } = difference;
   const { digests } = comparer;
-  // The entry of a file shows its destination and attributes.
+  // If the review has an entry for the file, that entry shows the destination and the attributes.
   const parts = withEditedAssertion(calls, listChangedParts(digests, calls)).filter(
     ({ keys: [key = ''] }) => !isInFiles || !/^(?:dest|path|mode|owner|group)$/.test(key),
   );
   // With `no_log` or `diff: false`, what the module gets is only named. Keywords such as `become` are shown.
   const isHidden = isPrivate(calls.old.keywords) || isPrivate(calls.new.keywords);
-  const ofParts = parts.flatMap((part) => {
-    const ofPart = publishPart(calls, part, hiding);
+  const partLines = parts.flatMap((part) => {
+    const linesOfPart = publishPart(calls, part, hiding);
     const [key = ''] = part.keys;
 
-    return isHidden && isForModule(part) && ofPart.length > 0
+    return isHidden && isForModule(part) && linesOfPart.length > 0
       ? line(' ', [key, 'changed (not shown)'])
-      : ofPart.map((shown) => ({ ...shown, key }));
+      : linesOfPart.map((shown) => ({ ...shown, key }));
   });
   // The remarks on what certainly changes beside the arguments, such as the module or the handlers.
-  const certain = [
+  const certainRemarks = [
     ...listOtherChanges(difference, calls),
     ...(hasMoved === 'yes' ? ['it also runs in another order'] : []),
   ];
-  const remarks = [...certain, ...(hasMoved === 'may' ? ['it may also run in another order'] : [])];
-  const ofFiles = isInFiles ? [] : describeContents(calls, { ...hiding, digests });
+  const remarks = [
+    ...certainRemarks,
+    ...(hasMoved === 'may' ? ['it may also run in another order'] : []),
+  ];
+  const fileChanges = isInFiles ? [] : describeContents(calls, { ...hiding, digests });
   const lines = [
-    ...ofParts,
-    ...ofFiles.flatMap((file) => file.lines),
+    ...partLines,
+    ...fileChanges.flatMap((file) => file.lines),
     ...remarks.map(remarkLine),
     ...(isInFiles ? [] : compareConditions(digests, calls, hiding).map(conditionLine)),
     ...(!isInFiles && mayRenameFile(calls)
@@ -262,17 +277,17 @@ function describeUnequal(
   ];
   // The entry of the file says it all, unless only one side has a condition that Ansible refuses.
   if (isInFiles && parts.length + lines.length === 0 && areRefusedAlike(calls)) return undefined;
-  if (lines.length === 0) return describeHoles(calls);
+  if (lines.length === 0) return describeChangedInputs(calls);
   const isCertain =
-    certain.length > 0 ||
-    ofFiles.some(({ status }) => status === 'changed') ||
+    certainRemarks.length > 0 ||
+    fileChanges.some(({ status }) => status === 'changed') ||
     parts.some((part) => isCertainChange(digests, part, hiding));
   return {
     ...(isCertain ? { status: 'changed' } : mayChange),
     lines,
-    // True if the task only inherits a changed keyword.
+    // True if the task only inherits a changed keyword. The page folds such entries.
     isOfRole:
-      ofFiles.length === 0 &&
+      fileChanges.length === 0 &&
       parts.every(({ isKeyword }) => isKeyword) &&
       !comparer.isEdited(calls.new.step, 'new'),
   };
@@ -287,7 +302,7 @@ function isForModule({ isKeyword, keys, old, new: current }: PartChange): boolea
  * For calls that look the same, but whose *holes*, the parts that only a run knows, read something that has changed.
  * A call that sends an edited file, as `script` and `synchronize` do, certainly changes.
  */
-function describeHoles(calls: Both<Call>): Finding {
+function describeChangedInputs(calls: Both<Call>): Finding {
   const inputs = mapBoth(calls, listOpenInputs);
   const reason = describeReason(inputs);
   const { gap, module, args } = calls.new;
@@ -311,19 +326,22 @@ function describeHoles(calls: Both<Call>): Finding {
  */
 function describeContents(
   calls: Both<Call>,
-  tools: Parameters<typeof compareContents>[1],
+  options: Parameters<typeof compareContents>[1],
 ): readonly Pick<Description, 'status' | 'lines'>[] {
   return pairBy(
     mapBoth(calls, ({ files }) => files),
     // Files are paired by their destinations, and the remaining ones in their order.
     [({ path }) => path, () => ''],
   ).flatMap(({ old, new: current }) => {
-    const change = old && current && compareContents({ old, new: current }, tools);
+    const change = old && current && compareContents({ old, new: current }, options);
     if (current === undefined || change === undefined) return [];
     return {
       ...change,
       lines: [
-        line(' ', [current.isPrivate ? 'content' : publishPath(current, tools), ...change.remarks]),
+        line(' ', [
+          current.isPrivate ? 'content' : publishPath(current, options),
+          ...change.remarks,
+        ]),
         ...change.lines,
       ],
     };
@@ -331,8 +349,8 @@ function describeContents(
 }
 
 /**
- * Whether an argument differs whatever its holes turn out to be. An edited condition, such as `failed_when`, always
- * counts.
+ * Whether an argument differs, whatever a run puts into its *holes*, the parts that only the run knows. `a-⟦x⟧` and
+ * `b-⟦x⟧` certainly differ, but `⟦x⟧` and `⟦y⟧` need not. An edited condition, such as `failed_when`, always counts.
  */
 function isCertainChange(
   digests: Digests,
@@ -341,12 +359,12 @@ function isCertainChange(
 ): boolean {
   if (/(?:_when|^until|^that)$/.test(keys[0] ?? '')) return true;
   if (old?.kind === 'leaf' && current?.kind === 'leaf') {
-    // `exact` has the text of each looked-up template in place of the lookup, so that a hole in it covers only its own
-    // part. A *digest* stands for a text with its holes.
+    // A `leaf` is a scalar. `exact` has the text of each `lookup('template', …)` in place of the lookup, so that a hole
+    // in that template covers only its own part. Equal texts with equal holes have equal *digests*.
     const { exact } = openTemplates({ old: old.segments, new: current.segments }, hiding);
     const { old: before, new: after } = mapBoth(exact, digests.ofSegments);
-    // If the texts are equal only in this form, just the lookups differ, which proves nothing. If they were equal
-    // anyway, something else has changed, such as the type of the value.
+    // If the values are equal only with the templates put in, then just the lookups differ, which proves nothing. If
+    // they were equal before that too, the change lies elsewhere, as in the type of the value, and is certain.
     return before === after
       ? digests.ofSegments(old.segments) === digests.ofSegments(current.segments)
       : certainlyDiffer(before, after);

@@ -1,6 +1,11 @@
 /**
- * Turns the differences of single hosts into the entries of a review. Each difference is described, those of one
- * task on one host are joined (the items of a loop, for example), and hosts with the same result share an entry.
+ * Turns the differences of single hosts into the entries of a review. A `Difference` has the old and the new *call* of
+ * a task: one use of its module on one host. A loop with two changed items on three hosts gives six differences, but
+ * only one entry, in three steps:
+ * 1. Each difference is put into words.
+ * 2. The words for one task on one host are joined.
+ * 3. Hosts with the same words share an entry.
+ *
  * This file also makes the notices for tasks of which only the name or the tags change.
  */
 import { listOpenInputs } from '../../../analysis/catalog/compared-calls.js';
@@ -51,9 +56,7 @@ export interface Presentation {
   readonly findCauses: (difference: Difference) => readonly string[];
 }
 
-/**
- * A difference with its words. A *call* is one use of a module on one host; `call` is the new one, or else the old one.
- */
+/** A difference with its words. `call` is the new call, or else the old one. */
 interface Described {
   readonly difference: Difference;
   readonly call: Call;
@@ -71,18 +74,8 @@ export function listCallChanges(
     CallChange & Record<'hosts' | 'playbooks' | 'causes', string[]>
   >();
   const playbookOf = oncePerObject((run: PlayRun) => namePlaybook(sides, run));
-  const placeOf = ({ calls }: Difference): Node => latestOf(calls).step.node;
-  const onRealHosts = new Set(differences.filter(({ host }) => host !== otherHost).map(placeOf));
-  // Two kinds of differences are left out. One with `hiddenBy` may only look different, because a side cannot read a
-  // file or role. One for `otherHost`, the made-up host of a play without hosts, is needless if a real host has the
-  // task.
-  const shown = differences.filter(
-    (difference) =>
-      difference.hiddenBy === undefined &&
-      (difference.host !== otherHost || !onRealHosts.has(placeOf(difference))),
-  );
-  for (const [host, ofHost] of groupedBy(shown, (difference) => difference.host)) {
-    // Ansible never visits a removed host again, so nothing may change there, whatever could not be read of its old tasks.
+  for (const [host, ofHost] of groupedBy(selectShown(differences), ({ host }) => host)) {
+    // Ansible never visits a removed host again, so an entry that only says "may change" is dropped for it.
     const isRemoved = catalogs.old.hasHost(host) && !catalogs.new.hasHost(host);
     const { kept, readers } = foldReaders(
       ofHost
@@ -90,16 +83,13 @@ export function listCallChanges(
         .filter(({ description }) => !isRemoved || description.status !== 'may change'),
     );
     for (const items of groupByTask(kept, playbookOf)) {
-      const [
-        {
-          call: { step },
-          difference: { standIn },
-        },
-      ] = items;
+      const { step } = items[0].call;
+      const { standIn } = items[0].difference;
       const { span, ...description } = joinDescriptions(items);
       const change = {
         ...description,
         readers: unite(items, ({ call }) => [...(readers.get(call.step) ?? [])]),
+        // An entry for the made-up host shows the `hosts` pattern of its play in place of hosts.
         standIn: host === otherHost ? (standIn ?? patternOf(step.play)) : undefined,
       };
       // Hosts with the same key share an entry. The key leaves out where a missing name was defined, which may differ
@@ -122,12 +112,26 @@ export function listCallChanges(
   return Array.from(changes.values(), (change) => orderRecipients(sides.new, change));
 }
 
+/**
+ * Leaves out two kinds of differences. One with `hiddenBy` may only look different, because a side cannot read a file
+ * or role. One for `otherHost`, the made-up host of a play without hosts, is needless if a real host has the task.
+ */
+function selectShown(differences: readonly Difference[]): readonly Difference[] {
+  const placeOf = ({ calls }: Difference): Node => latestOf(calls).step.node;
+  const onRealHosts = new Set(differences.filter(({ host }) => host !== otherHost).map(placeOf));
+  return differences.filter(
+    (difference) =>
+      difference.hiddenBy === undefined &&
+      (difference.host !== otherHost || !onRealHosts.has(placeOf(difference))),
+  );
+}
+
 /** Groups the calls of one host that share a task, a playbook and a status. A playbook may reach a task in several ways. */
 function groupByTask(
-  all: readonly Described[],
+  described: readonly Described[],
   playbookOf: (run: PlayRun) => string,
 ): readonly (readonly [Described, ...Described[]])[] {
-  const byTask = splitBy(all, ({ call }) => (call.step.task ? call.step.node : call));
+  const byTask = splitBy(described, ({ call }) => (call.step.task ? call.step.node : call));
   return byTask.flatMap((ofTask) =>
     splitBy(ofTask, ({ call, description: { status, onlyWith, role } }) =>
       JSON.stringify([playbookOf(call.step.run), status, onlyWith, role]),
@@ -138,24 +142,26 @@ function groupByTask(
 /** An entry lists at most this many reasons. Each item of a loop may have a file of its own that cannot be read. */
 const maxReasons = 10;
 
-/** One description for all calls that a host makes at a task: for each item of its loop, and on each way to it. */
+/**
+ * One description for all calls that a host makes at a task: for each item of its loop, and each time it gets there.
+ */
 function joinDescriptions(items: readonly [Described, ...Described[]]): CallDescription {
-  const all = items.map(({ description }) => description);
+  const descriptions = items.map(({ description }) => description);
 
   // A new failure takes precedence, so that the entry keeps it.
-  const first = all.find(isNewFailure) ?? items[0].description;
-  const reasons = all.flatMap(
+  const first = descriptions.find(isNewFailure) ?? items[0].description;
+  const reasons = descriptions.flatMap(
     (item) => (findUncertainty(item, 'unread part') && item.reason) ?? [],
   );
   return {
     ...first,
     ...(reasons.length > 1 && { reason: [...new Set(reasons)].slice(0, maxReasons).join('; ') }),
-    lines: distinctLines(all.flatMap(({ lines }) => lines)),
+    lines: distinctLines(descriptions.flatMap(({ lines }) => lines)),
 
-    conditions: joinConditions(all.map(({ conditions }) => conditions)),
-    guards: joinConditions(all.map(({ guards }) => guards)),
-    labels: keepShared(all.map(({ labels }) => labels)),
-    notifies: unite(all, ({ notifies }) => notifies),
+    conditions: joinConditions(descriptions.map(({ conditions }) => conditions)),
+    guards: joinConditions(descriptions.map(({ guards }) => guards)),
+    labels: keepShared(descriptions.map(({ labels }) => labels)),
+    notifies: unite(descriptions, ({ notifies }) => notifies),
   };
 }
 
@@ -166,17 +172,19 @@ function createDescriber({
   shownFailures,
 }: Presentation): (difference: Difference) => Described | [] {
   const descriptions = memoizePairs(() => new Map<string, CallDescription | undefined>());
-  return (given) => {
+  return (original) => {
     // A failure that the entry of a file shows is not repeated for the task.
     const difference =
-      given.failure && shownFailures.has(given.failure) ? { ...given, failure: undefined } : given;
+      original.failure && shownFailures.has(original.failure)
+        ? { ...original, failure: undefined }
+        : original;
     const { calls, hasMoved, suspects, isOfRole, editedCondition } = difference;
     const call = latestOf(calls);
     const describe = (): CallDescription | undefined =>
       describeDifference(difference, call, isInFiles(difference), hiding);
-    // The cache is found by the two calls, which many hosts share. `traits` has all else that the description depends
-    // on.
-    const traits = [
+    // The cache is found by the two calls, which many hosts share. `otherInputs` must list everything else that
+    // `describeDifference` reads.
+    const otherInputs = [
       hasMoved,
       suspects,
       isOfRole,
@@ -191,34 +199,39 @@ function createDescriber({
     ];
     const description = difference.move
       ? describe()
-      : memo(descriptions(call, calls.old ?? call), traits.join(), describe);
+      : memo(descriptions(call, calls.old ?? call), otherInputs.join(), describe);
     return description === undefined ? [] : { difference, call, description };
   };
 }
 
 /**
  * Takes out the tasks that may change only because they read the registered result of a changed task, their *producer*.
- * `readers` maps each producer to the names of these tasks.
+ * `readers` maps each producer to the names of these tasks, so that its entry can list them.
  */
-function foldReaders(all: readonly Described[]): {
+function foldReaders(described: readonly Described[]): {
   readonly kept: readonly Described[];
   readonly readers: ReadonlyMap<Step, ReadonlySet<string>>;
 } {
   const changed = new Set<Step>();
   const readers = new Map<Step, Set<string>>();
-  const kept = all.filter(({ call, description }) => {
+  const kept: Described[] = [];
+  for (const item of described) {
+    const { call, description } = item;
     const { status, lines, name } = description;
-    const producer =
-      status === 'may change' && lines.length === 0 && !findUncertainty(description, 'unread part')
-        ? producersOf(call).find((step) => changed.has(step))
-        : undefined;
-    if (producer === undefined) changed.add(call.step);
-    else memo(readers, producer, () => new Set()).add(name ?? nameModule(description));
-    return producer === undefined;
-  });
+    const hasNoChangeOfItsOwn =
+      status === 'may change' && lines.length === 0 && !findUncertainty(description, 'unread part');
+    const producer = hasNoChangeOfItsOwn && producersOf(call).find((step) => changed.has(step));
+    if (producer) {
+      memo(readers, producer, () => new Set()).add(name ?? nameModule(description));
+      continue;
+    }
+    changed.add(call.step);
+    kept.push(item);
+  }
   return { kept, readers };
 }
 
+/** The earlier tasks that set what a call reads, in those of its parts that only a run knows. */
 const producersOf = oncePerObject((call: Call) => listProducers(call.step, listOpenInputs(call)));
 
 /** The notices for tasks whose calls stay the same, but whose name or tags change. */

@@ -1,6 +1,7 @@
 /**
- * Tells the tasks whose own text a change has edited from those that it only affects, as through a variable. A task
- * that only moves, within its file or to another one, is not edited.
+ * Finds the tasks whose own text a change has edited, as opposed to those that it only affects. A new value of `port`
+ * affects `command: serve {{ port }}`, but does not edit it. A task that only moves, within its file or to another one,
+ * is not edited either. A `Step` is a task, or the start of a play, role or file, at one place of a playbook.
  */
 import { callOf } from '../../../analysis/catalog/keywords.js';
 import type { Step } from '../../../analysis/traces/steps.js';
@@ -20,21 +21,24 @@ import type { Edits } from '../reach/edits.js';
 import type { CallComparer } from '../pair/call-comparer.js';
 import { pairEqualGroups } from '../../inventory/pair-lists.js';
 
-/** A task is edited if one side has its text more often, both in its own file and in all edited files together. */
+/**
+ * Returns a test for whether a step of one side is edited. It is if that side has its text more often than the other
+ * side, both in the step's own file and in all edited files together. The second count rules out a move between files.
+ */
 export function createEditTest(sides: Both<PlaySide>, { files }: Edits): CallComparer['isEdited'] {
-  /**
-   * Returns a lazy index of the tasks, blocks and plays in these files, grouped by their text. They are recognised as
-   * the maps that are not the value of a key (`entry`).
-   */
-  const indexTexts = (among: Edits['files']): (() => Both<ReadonlyMap<string, readonly Node[]>>) =>
+  /** Returns a lazy index of the tasks, blocks and plays in some files, grouped by their text. */
+  const indexTexts = (
+    indexedFiles: Edits['files'],
+  ): (() => Both<ReadonlyMap<string, readonly Node[]>>) =>
     once(() =>
       mapBoth(sides, (side, key) => {
-        const roots = among
+        const roots = indexedFiles
           .filter(
             ({ paths, kind }) =>
               kind === 'tasks' || (kind !== 'variables' && /\.ya?ml$/.test(paths[key])),
           )
           .flatMap(({ paths }) => parseOn(side, paths[key]) ?? []);
+        // A task, block or play is a map that is not the value of a key, and so has no `entry`.
         const maps = collectFromNodes(roots, (node, entry) =>
           node.kind === 'map' && !entry ? node : undefined,
         );
@@ -42,10 +46,11 @@ export function createEditTest(sides: Both<PlaySide>, { files }: Edits): CallCom
       }),
     );
   const textsInAll = indexTexts(files);
-  const ofFiles = files.map((file) => ({ paths: file.paths, texts: indexTexts([file]) }));
-  const tests = mapBoth(sides, (side, key) => {
-    const byPath = new Map(ofFiles.map(({ paths, texts }) => [paths[key], texts]));
+  const indexesByFile = files.map((file) => ({ paths: file.paths, texts: indexTexts([file]) }));
+  const testsBySide = mapBoth(sides, (side, key) => {
+    const byPath = new Map(indexesByFile.map(({ paths, texts }) => [paths[key], texts]));
     return oncePerObject((node: Node): boolean => {
+      // A file without an index is not edited.
       const textsInFile = byPath.get(realPathOn(side, node.source.path));
       return (
         textsInFile !== undefined &&
@@ -56,7 +61,7 @@ export function createEditTest(sides: Both<PlaySide>, { files }: Edits): CallCom
       );
     });
   });
-  return ({ node }, key) => tests[key](node);
+  return ({ node }, key) => testsBySide[key](node);
 }
 
 /** A key that is mostly equal for the old and the new version of a task: its file, and its name or else its line. */
@@ -74,7 +79,7 @@ export const findEdited = oncePerObject(
     ),
 );
 
-/** The edited steps that are only spelled differently: both sides have their task equally often, by `keyOfTask`. */
+/** The edited steps that are only spelled differently: both sides have equally many with the same `keyOfTask`. */
 export const findRespelled = oncePerObject((compared: CatalogDiff): ReadonlySet<Step> => {
   const steps = mapBoth(findEdited(compared), (byStep) => [...byStep.keys()]);
   return new Set(pairEqualGroups(steps, keyOfTask).flat().flatMap(listPresent));
@@ -93,5 +98,6 @@ export function keyOfTask({ task }: Step): string {
   const parts = [entries, keywords].map((list) =>
     list.map(({ key, value }) => `${key} ${keyOfValue(value)}`).sort(),
   );
+  // Tags count only in whether they may keep the task from running, as `never` does.
   return JSON.stringify([module, needsTags(task.node), freeForm && keyOfValue(freeForm), parts]);
 }

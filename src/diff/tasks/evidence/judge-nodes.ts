@@ -1,7 +1,7 @@
 /**
- * Says what the comparison has found out about each task, block, role entry and play in the changed files, which are
- * *nodes* of YAML. The answer is a *finding*, such as `differs`, `equal` or `skipped`. The ledger (`diff/ledger/`)
- * needs it to tell a harmless edit from one that was not checked. A *step* is one place at which a play gets to a task.
+ * Records what the comparison has found out about each task, block, role entry and play in the changed files. If every
+ * host skips the tasks of an edited block, the block gets the *finding* `skipped`. Other findings are `equal` and
+ * `differs`. `diff/ledger/` needs them to tell a harmless edit from one that was not checked.
  */
 import { entryOf } from '../../../analysis/catalog/stops.js';
 import type { Step } from '../../../analysis/traces/steps.js';
@@ -14,9 +14,13 @@ import type { CatalogDiff } from '../differences.js';
 import { findingOf, judgeVisits, listVisits } from './visits.js';
 
 /**
- * Maps the place of each node to its finding, and to the nodes around it. A node that holds several steps gets the
- * strongest of their findings, so `differs` wins over `equal`, and that over `skipped`. `doubtful` are the skipped
- * steps that the review lists because they may run, and `findPlace` gives undefined outside the changed files.
+ * Goes through the `steps` of the side `key`. A *step* is one place at which a play gets to a task, role or file. Both
+ * maps of the result are keyed by `findPlace`, which gives undefined for a YAML node outside the changed files:
+ * - `findings`: a node that holds several steps gets the strongest of their findings. `differs` wins over `equal`, and
+ *   `equal` over `skipped`.
+ * - `surroundings`: the blocks, role entries and plays whose keywords a node inherits.
+ *
+ * `doubtful` has the skipped steps that the review lists because they may run.
  */
 export function judgeNodes(
   { compared, doubtful }: { readonly compared: CatalogDiff; readonly doubtful: ReadonlySet<Step> },
@@ -30,7 +34,7 @@ export function judgeNodes(
   // A task that changes its order with the tasks of other hosts differs too.
   for (const move of new Set(compared.differences.map(({ move }) => move)))
     if (move && 'tasks' in move) for (const task of move.tasks) differing.add(task[key]);
-  /** The nodes whose keywords a step has, outermost first. */
+  /** The YAML nodes from which a step gets keywords, outermost first, and then its own node. */
   const listNodes = ({ scope, task, node }: Step): readonly Node[] => [
     ...new Set([...scope.keywords, ...(task?.blocks ?? []), node]),
   ];
@@ -43,6 +47,7 @@ export function judgeNodes(
   ]);
   for (const step of new Set(steps)) {
     if (listPlaces(step).length === 0) continue;
+    // A *visit* is a step as it was evaluated for one host.
     const finding =
       differing.has(step) || doubtful.has(step)
         ? findingOf('differs')
@@ -57,8 +62,8 @@ export function judgeNodes(
           memo(surroundings, place, () => new Set()).add(outer);
     }
   }
-  // The entry of a role that is not installed has no steps. It differs if the call that stands for it, with a `gap`,
-  // does.
+  // The entry of a role that is not installed has no steps. A made-up call with a `gap` stands for that role, and the
+  // entry differs if this call does.
   for (const { calls } of compared.differences) {
     const call = calls[key];
     const entry = call?.gap && entryOf(call.gap, call.step);

@@ -1,7 +1,7 @@
 /**
- * Evaluates further tasks of the old side, to find out whether a failure is new. If a host newly runs a task that
- * fails, the task may have failed on all its earlier hosts too. If a new task lacks a variable, other tasks may have
- * lacked it before.
+ * Evaluates further tasks of the old side, to find out whether a failure is new. If `web3` newly runs a task that
+ * fails, the task may have failed on `web1` and `web2` all along. If a new task lacks a variable, other tasks may have
+ * lacked it before. A `Stop` is a task at one place of a playbook, and a `Call` is one use of its module on one host.
  */
 import { listReads } from '../../../analysis/catalog/step-reads.js';
 import type { Call } from '../../../analysis/catalog/model.js';
@@ -14,21 +14,23 @@ import { indexBy } from '../../model/lists.js';
 
 export interface OldCalls {
   /**
-   * The old calls of a task, with one list for each *witness*, that is, each host that makes any. It stops at the first
-   * host without a fault.
+   * The old calls of a task, with one list for each host that makes any (a *witness*). The search ends with the first
+   * host on which no call fails.
    */
   readonly listByWitness: (stop: Stop) => readonly (readonly Call[])[];
   /** The calls of a host for the tasks that have a word in their text or in their templates. */
   readonly listMentioning: (host: string, word: string) => readonly Call[];
 }
 
-/** Once `isSpent` is true, a task gets no further witnesses. */
+/**
+ * Each evaluated call is counted in `work`. Once `isSpent` says that the limit is reached, no further host is tried.
+ */
 export function openOldCalls(
   { catalogs, stops }: PlaybookPair,
   work: WorkCounter,
   isSpent: () => boolean,
 ): OldCalls {
-  const mentioning = new Map<string, readonly Call[]>();
+  const callsByWordAndHost = new Map<string, readonly Call[]>();
   const listCalls = (stop: Stop, host: string): readonly Call[] => {
     const calls = listCallsAt(catalogs.old, stop, host);
     for (const call of calls) work.count(call, host);
@@ -46,7 +48,7 @@ export function openOldCalls(
       return byWitness;
     }),
     listMentioning: (host, word) =>
-      memo(mentioning, `${word} ${host}`, () =>
+      memo(callsByWordAndHost, `${word} ${host}`, () =>
         (indexTasks(stops.old).get(word) ?? []).flatMap((stop) => listCalls(stop, host)),
       ),
   };

@@ -1,7 +1,10 @@
 /**
  * Pairs the calls that one host makes in a playbook on the old and the new side, and finds those that have moved. A
- * *call* is one use of a module, and its *row* is the place of its task in the two lined-up sides. An edited task has
- * another row on each side, so its calls are paired by what they keep, such as the name of the task.
+ * *call* is one use of a module, with the arguments evaluated.
+ *
+ * The two sides of the playbook are already lined up as in a side-by-side diff, and each call has the `row` of its
+ * task. An edited task has another row on each side, so its calls are paired by what they keep. If `copy: {dest: /a,
+ * mode: "600"}` gets another mode, the two calls are paired by their module and their `dest`.
  */
 import type { Call } from '../../../analysis/catalog/model.js';
 import { textOfArgument } from '../../../analysis/host-files/arguments.js';
@@ -36,68 +39,73 @@ export function pairCalls(
   };
   const nameOf = ({ step, name }: Call): string =>
     step.task ? writtenName(step) : (textOfArgument(name) ?? '');
-  const names = mapBoth(calls, (list) => new Set(list.map(({ call }) => nameOf(call))));
-  // Makes a loose key from some parts of a call. The name of the side (`key`) is returned if a part is missing, and
-  // pairs the call with nothing.
-  const by =
+  const namesBySide = mapBoth(calls, (list) => new Set(list.map(({ call }) => nameOf(call))));
+  // Each key function below gives equal texts for the calls to pair. To keep a call out of its round, it returns
+  // `side`, which no call of the other side has.
+  // `looseKey` makes such a function from some parts of a call, and leaves out a call that lacks one of the parts.
+  const looseKey =
     (listParts: (call: Call) => readonly (string | undefined)[]) =>
-    ({ call }: PlacedCall, key: SideKey): string => {
+    ({ call }: PlacedCall, side: SideKey): string => {
       const { step } = call;
       const parts = [
         ...listParts(call),
         step.isHandler,
         // If the other side has a loop task's name too, the name must match. An item that moves between two loops is
         // then removed from one task and added to another.
-        isInLoop(step) && names[otherOf(key)].has(nameOf(call)) ? nameOf(call) : '',
+        isInLoop(step) && namesBySide[otherOf(side)].has(nameOf(call)) ? nameOf(call) : '',
         // An unedited task adds its whole text, so that it is paired only with a task of the same text.
-        step.task === undefined || isEdited(step, key) ? '' : keyOfValue(step.node),
+        step.task === undefined || isEdited(step, side) ? '' : keyOfValue(step.node),
       ];
-      return parts.includes(undefined) ? key : parts.join('\n');
+      return parts.includes(undefined) ? side : parts.join('\n');
     };
-  const byTask = ({ call }: PlacedCall, key: SideKey): string =>
+  // The same text of the task, wherever it stands.
+  const byTask = ({ call }: PlacedCall, side: SideKey): string =>
     call.step.task
       ? [keyOfValue(call.step.node), moduleOf(call), keyOfSubject(call)].join(' ')
-      : key;
+      : side;
   const pairs = pairBy(calls, [
     // A digest is equal for equal calls. So this pairs the equal calls in one row.
     ({ call, row }) => `${row} ${digestOf(call)}`,
     // The start of a play is a call too. Most have equal digests, so they are paired by their names first.
-    ({ call }, key) =>
+    ({ call }, side) =>
       call.module === 'play' && nameOf(call)
         ? `play ${nameOf(call)} ${patternOf(call.step.play)}`
-        : key,
+        : side,
     // Assertions are paired by name too: two that differ only in the variables that they check have equal digests.
-    ({ call }, key) =>
+    ({ call }, side) =>
       call.module === 'assert' && nameOf(call)
         ? [call.role, nameOf(call), keyOfSubject(call)].join(' ')
-        : key,
+        : side,
     // Equal calls in any row.
     ({ call }) => digestOf(call),
+    // Unequal calls in one row, as of a task that reads a changed variable.
     ({ call, row }) => [row, moduleOf(call), nameOf(call), keyOfSubject(call)].join(' '),
-    // A play can enter one role both with and without the tag `never`.
-    (placed, key) => `${byTask(placed, key)} ${hasNeverTag(placed.call)}`,
+    // A play can enter one role both with and without the tag `never`, so calls that agree in that are paired first.
+    (placed, side) => `${byTask(placed, side)} ${hasNeverTag(placed.call)}`,
     byTask,
-    by((call) => [moduleOf(call), nameOf(call), keyOfSubject(call)]),
-    by((call) => [moduleOf(call), keyOfSubject(call)]),
+    // Edited tasks that keep their module and subject, first with their name and then without.
+    looseKey((call) => [moduleOf(call), nameOf(call), keyOfSubject(call)]),
+    looseKey((call) => [moduleOf(call), keyOfSubject(call)]),
     // A task with a name is paired by its role and that name, even if its module has changed.
-    by((call) => [
+    looseKey((call) => [
       call.role ?? '',
       nameOf(call),
       call.step.task && !call.gap && nameOf(call) ? '' : moduleOf(call),
     ]),
     // The last resort is the same module at the same place of the same file.
-    by((call) => [
+    looseKey((call) => [
       moduleOf(call),
       call.step.task || call.module === 'play' ? formatLocation(call.span) : undefined,
     ]),
   ]);
+  // The keys have found which tasks are the same. `pairItems` corrects which items of their loops belong together.
   return pairItems(comparer, calls, pairs);
 }
 
 /**
- * Returns a function that says whether the call of a pair has moved. That is certain only if neither it nor the call
- * that it passes has an open condition. `old` has the old calls in their order, and `listUnchanged` gives the calls of
- * a row that is the same on both sides.
+ * Returns a function that says whether the call of a pair has moved. A move is certain only if neither that call nor
+ * the call that it passes has a condition that only a run decides. `old` has the old calls in their order, and
+ * `listUnchanged` gives the calls of a row that is the same on both sides.
  */
 export function findMoves(
   { digestOf }: CallComparer,

@@ -9,36 +9,39 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import type { PlaybookPair } from './pair-playbooks.js';
 import { listPlayRuns } from './play-runs.js';
 
-/** It may select too many of the names, but never too few. */
+/**
+ * Selects those of the changed variables in `names` that a host may get by joining a group during the playbook. It may
+ * select too many, but never too few.
+ */
 export function selectJoinable(
   names: readonly string[],
   { stops, standIn }: PlaybookPair,
 ): readonly string[] {
+  // With `standIn`, the playbook is compared for a made-up host, and all names count.
   if (standIn !== undefined || names.length === 0) return names;
-  const sides = [stops.old, stops.new].map(listPlayRuns);
-  // The `group_by` and `add_host` tasks.
-  const joins = sides.flat().flatMap((run) => run.joins);
-  if (joins.length === 0) return [];
-  // Any name may count if the hosts are not known (`world`), if `add_host` may create a host (`isShared`), or if a
-  // group gets a new parent (`listLinks`), which changes which of a host's groups wins.
-  if (
-    joins.some(
-      ({ step, isShared, listLinks }) =>
-        step.run.interpreter.hosts.world !== undefined || isShared || listLinks,
-    )
-  )
-    return names;
-  const groupNames = joins.flatMap(({ written }) => written);
-  // A name that `isOpen` is wholly computed, and may be any. A host that joins any group loses the values of
-  // `ungrouped`.
+  const runsBySide = [stops.old, stops.new].map(listPlayRuns);
+  // The `group_by` and `add_host` tasks of both sides.
+  const joinTasks = runsBySide.flat().flatMap((run) => run.joins);
+  if (joinTasks.length === 0) return [];
+  // All names count if the hosts are not known (`world`), if `add_host` may create a host (`isShared`), or if a group
+  // gets a new parent (`listLinks`), which changes which of a host's groups wins.
+  const mayChangeAnyName = joinTasks.some(
+    ({ step, isShared, listLinks }) =>
+      step.run.interpreter.hosts.world !== undefined || isShared || listLinks,
+  );
+  if (mayChangeAnyName) return names;
+  // The names of the groups as the tasks write them, such as `os_{{ ansible_distribution }}`.
+  const groupNames = joinTasks.flatMap(({ written }) => written);
+  // A name that `isOpen` is wholly computed, and may be that of any group. `ungrouped` always counts, because a host
+  // that joins a group loses the values of `ungrouped`.
   const mayJoin = (group: string): boolean =>
     group === 'ungrouped' || groupNames.some((name) => name.isOpen || canCreate(name, group));
   // Each folder of playbooks has its own `group_vars`, so each gets a test for whether a joinable group sets a name.
-  const tests = sides.flatMap((runs) =>
+  const folderTests = runsBySide.flatMap((runs) =>
     Array.from(
       groupedBy(runs, ({ play }) => play.folder),
       ([folder, [{ interpreter }]]) => interpreter.hosts.indexJoinable(folder, mayJoin),
     ),
   );
-  return names.filter((name) => tests.some((mayGet) => mayGet(name)));
+  return names.filter((name) => folderTests.some((mayGet) => mayGet(name)));
 }
