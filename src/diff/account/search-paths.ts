@@ -1,7 +1,12 @@
 /**
- * Finds the commits that take a role out of Ansible's reach, or bring it back, such as a typo in `roles_path`. If Ansible would not
- * find a role, the review reads the folder of that name in the repository, which is called a *guess*. The tasks of both sides
- * are then equal, although one side cannot run. So it counts as a difference if a playbook needs another search path than before.
+ * Finds the changes that take a role out of Ansible's reach, or bring it back:
+ *
+ *     old:  roles_path = shared/roles
+ *     new:  roles_path = shared/rolse
+ *
+ * If Ansible would not find a role, the review *guesses*: it reads the folder of that name in the repository. The tasks
+ * of both sides are then equal, although one side cannot run. So it counts as a difference if a playbook needs another
+ * search path than before.
  */
 import { listRoleUses } from '../../analysis/search/role-uses.js';
 import { findRole } from '../../analysis/playbooks/locations.js';
@@ -26,7 +31,7 @@ interface RoleUse {
 }
 
 /**
- * Returns the doubts about roles that Ansible would not find on one of the sides:
+ * Returns a remark (a `Doubt`) for each role that Ansible would not find on one of the sides:
  * - `guessed-role`: the new side needs an addition to the search path, and the old side needed the same.
  * - `lost-role`: it needs one that it did not need before, as after a typo in `roles_path`.
  * - `regained-role`: only the old side needed one, as when that typo is corrected.
@@ -34,35 +39,36 @@ interface RoleUse {
 export function compareSearchPaths(sides: Both<PlaySide>): readonly Doubt[] {
   const computed = [sides.old, sides.new].flatMap(listComputedNames);
   const uses = mapBoth(sides, (side) => listUses(side, computed));
-  // The doubts name the guesses, so the usual notices about them are withdrawn.
+  // A guess normally prints a notice. The doubts name the guesses, so those notices are withdrawn.
   dismissGuesses(sides.new.files.system, concatBoth(uses));
-  const additions = new Set(uses.old.map(({ addition }) => addition));
-  const byKey = mapBoth(uses, (all) => groupedBy(all, ({ key }) => key));
+  const oldAdditions = new Set(uses.old.map(({ addition }) => addition));
+  const usesByKey = mapBoth(uses, (ofSide) => groupedBy(ofSide, ({ key }) => key));
   // The old uses that the new side lacks, by the name of the role. Their playbook may have moved.
-  const gone = groupedBy(
-    uses.old.filter(({ key }) => !byKey.new.has(key)),
+  const goneByName = groupedBy(
+    uses.old.filter(({ key }) => !usesByKey.new.has(key)),
     ({ name }) => name,
   );
   // Whether the old side needed the same addition. The first of these that exists decides: the same use, the uses of
   // this role that are gone, or all old uses.
   const wasNeeded = ({ name, key, addition }: RoleUse): boolean =>
-    byKey.old.get(key)?.some((old) => old.addition === addition) ??
-    gone.get(name)?.every((old) => old.addition === addition) ??
-    additions.has(addition);
+    usesByKey.old.get(key)?.some((old) => old.addition === addition) ??
+    goneByName.get(name)?.every((old) => old.addition === addition) ??
+    oldAdditions.has(addition);
   const doubts = new Map<string, Doubt>();
   const add = (
     kind: `${'guessed' | 'lost' | 'regained'}-role`,
     { name, needs, addition }: RoleUse,
   ): void => {
     if (needs === undefined) return;
+    // The absolute `folder` is left out of the review.
     const { folder: _folder, ...shown } = needs;
     memo(doubts, [kind, name, addition].join('\n'), () => ({ kind, name, needs: shown }));
   };
   // A role counts as regained only if its playbook has no second use of it, which would still need an addition.
   for (const use of uses.new) {
     if (use.needs !== undefined) add(wasNeeded(use) ? 'guessed-role' : 'lost-role', use);
-    else if (byKey.new.get(use.key)?.length === 1)
-      for (const old of byKey.old.get(use.key) ?? gone.get(use.name) ?? [])
+    else if (usesByKey.new.get(use.key)?.length === 1)
+      for (const old of usesByKey.old.get(use.key) ?? goneByName.get(use.name) ?? [])
         add('regained-role', old);
   }
   return [...doubts.values()];
@@ -87,7 +93,10 @@ function listComputedNames(side: PlaySide): readonly ComputedName[] {
   );
 }
 
-/** Each use once for each playbook. A computed name is looked up on both sides, since only one may have come to it. */
+/**
+ * The roles of one side, once for each playbook. `computed` has the computed names of both sides, since the comparison
+ * may have evaluated such a name on only one of them.
+ */
 function listUses(side: PlaySide, computed: readonly ComputedName[]): readonly RoleUse[] {
   const project = side.project();
   const uses = new Map<string, RoleUse>();

@@ -1,7 +1,10 @@
 /**
- * Finds the variables that a change may reach through templates, from the names in their text. With `url: "http://{{
- * domain }}/"`, `url` is a *reader* of `domain`. Only the readers of a changed variable need to be evaluated. This may
- * find too many, but never too few.
+ * Finds the variables that a change may reach through templates, from the names in their text:
+ *
+ *     domain: example.org               # changed
+ *     url: "http://{{ domain }}/"       # a *reader* of `domain`
+ *
+ * Only the readers of a changed variable need to be evaluated. This may find too many, but never too few.
  */
 import { readsIn, type PlacedOpenRead } from '../../analysis/playbooks/file-reads.js';
 import { containsTemplate } from '../../analysis/templates/convert-value.js';
@@ -38,33 +41,37 @@ export function listOpenReads(node: Node): readonly PlacedOpenRead[] {
 export function findReaders({ inventory, hosts, ordinaryGroups }: ResolvedInventory): Readers {
   const readers = new Map<string, Set<string>>();
   const add = (key: string, value: Node): void => {
-    // This tool generates a template for the path of the ssh socket of a jump host. It follows the route and the address
-    // of the host, whose changes are reported themselves.
+    // `isDerivedPath` is the template that this tool generates for the ssh socket of a jump host. It depends only on
+    // the host's route and address, whose changes are reported anyway.
     if (!containsTemplate(value) || isDerivedPath(value)) return;
     const name = variableName(key, inventory.ansible);
     // A read with a computed name may mean any variable, so it counts as a read of `hostvars` or `vars`.
-    const words = [
+    const readNames = [
       ...readsIn(value).words(),
       ...listOpenReads(value).map((read) => (readsOtherHosts(read) ? 'hostvars' : 'vars')),
     ];
-    for (const word of words.length > 0 ? words : [nothing])
-      memo(readers, word, () => new Set<string>()).add(name);
+    for (const readName of readNames.length > 0 ? readNames : [nothing])
+      memo(readers, readName, () => new Set<string>()).add(name);
   };
+  // An `inventory.yaml` of this tool has variables at its top, on its tags and on its hosts.
   const maps = new Set<MapNode | undefined>(inventory.vars);
   for (const tag of inventory.tags.values()) maps.add(tag.vars);
   for (const { host, files } of hosts) {
     maps.add(host.definition.vars);
-    // The maps of a typed inventory are collected above, so only those from other files are added. An ordinary inventory
-    // needs all layers of the host.
+    // For such an inventory, only the files of `group_vars` and `host_vars` remain to be added. For one in Ansible's
+    // own formats, which has `ordinaryGroups`, all maps of the host are added.
     const sources = ordinaryGroups === undefined ? files?.sources : files?.listLayers();
     for (const source of sources ?? []) if (typeof source !== 'string') maps.add(source.vars);
+    // The variables for the connection, which this tool generates.
     for (const { name, value } of transportVariables(host)) add(name, value);
   }
   for (const map of maps) for (const { key, value } of entriesOf(map)) add(key, value);
   return readers;
 }
 
-/** Maps each variable that reads one of `names`, at any depth, to that name. */
+/**
+ * Maps each variable that reads one of `names`, at any depth, to that name: in the example above, `url` to `domain`.
+ */
 export function followReaders(
   readers: Readers,
   names: Iterable<string>,

@@ -1,6 +1,10 @@
 /**
- * Compares two things about the groups of typed inventories that the variables of hosts do not show: the order of their
- * children, and the variables that the groups themselves carry.
+ * Finds the changes of groups that the variables of hosts do not show: another order of a group's children, and other
+ * variables on the group itself. If `defaults: {port: 80}` becomes `81` on a group without hosts, no host changes, and
+ * this file reports the edit for the group.
+ *
+ * It concerns *typed* inventories, the `inventory.yaml` of this tool. Their hosts have *tags*, which Ansible sees as
+ * groups.
  */
 import { findGroupVariables } from '../../inventory/resolve/group-variables.js';
 import { buildGroups, type Group } from '../../inventory/resolve/groups.js';
@@ -21,22 +25,6 @@ import { mapBoth, sideKeys, type Both } from '../model/both.js';
 import { toLabelAspects, createChange, toAspects } from './create-change.js';
 import { pairByName, findNewOrder } from './pair-lists.js';
 
-/** Maps the old name of a group to its new one. */
-export function groupRenamer(
-  { old, new: current }: Both<ResolvedInventory>,
-  renames: TagRenames,
-): (group: string) => string {
-  const names = new Map(
-    [...renames].flatMap(([oldTag, newTag]) => {
-      const newNames = listTagGroups(newTag, current.inventory);
-      return listTagGroups(oldTag, old.inventory).map(
-        (name, index) => [name, newNames[index] ?? name] as const,
-      );
-    }),
-  );
-  return (group) => names.get(group) ?? group;
-}
-
 /** Reports the groups whose children change places. That matters only with `child_order: written`. */
 export function compareChildOrder(sides: Both<ResolvedInventory>, renames: TagRenames): Change[] {
   const { old, new: current } = sides;
@@ -44,10 +32,10 @@ export function compareChildOrder(sides: Both<ResolvedInventory>, renames: TagRe
     return [];
   const rename = groupRenamer(sides, renames);
   const oldChildren = new Map(
-    listMainGroups(old).map(({ name, children }) => [rename(name), children.map(rename)]),
+    listDistinctGroups(old).map(({ name, children }) => [rename(name), children.map(rename)]),
   );
   const tagsByGroup = indexTagsByGroup(current.inventory);
-  return listMainGroups(current).flatMap(({ name, children }) => {
+  return listDistinctGroups(current).flatMap(({ name, children }) => {
     const order = findNewOrder(oldChildren.get(name) ?? [], children);
     if (order === undefined) return [];
     const tag = tagsByGroup.get(name);
@@ -67,21 +55,26 @@ export function compareGroupVariables(
   hostChanges: readonly Change[],
 ): Change[] {
   const { old, new: current } = sides;
-  // Only the groups of two typed inventories are compared.
+  // `ordinaryGroups` is set for an inventory in one of Ansible's own formats. Only two typed ones are compared.
   if (old.ordinaryGroups ?? current.ordinaryGroups) return [];
   const rename = groupRenamer(sides, renames);
   // The `defaults` of a group with hosts are left out, because the values of these hosts already show their changes.
-  const withHosts = new Set([...listUsedDefaults(old).map(rename), ...listUsedDefaults(current)]);
+  const groupsWithHosts = new Set([
+    ...listUsedDefaults(old).map(rename),
+    ...listUsedDefaults(current),
+  ]);
   // With the option `group_variables`, Ansible gets the `vars` of tags as variables of their groups.
   const carriesVars = [old, current].every(
     ({ inventory }) => inventory.ansible.groupVariables !== undefined,
   );
-  const before = findMainVariables(old, carriesVars, (group) => withHosts.has(rename(group)));
-  const byGroup = {
-    old: new Map([...before].map(([group, variables]) => [rename(group), variables])),
-    new: findMainVariables(current, carriesVars, (group) => withHosts.has(group)),
+  const oldVariables = findComparedVariables(old, carriesVars, (group) =>
+    groupsWithHosts.has(rename(group)),
+  );
+  const variablesByGroup = {
+    old: new Map([...oldVariables].map(([group, variables]) => [rename(group), variables])),
+    new: findComparedVariables(current, carriesVars, (group) => groupsWithHosts.has(group)),
   };
-  // An edit counts as shown if changes of hosts have both the name of its variable and its position.
+  // An edit counts as shown if some change of a host has the name of its variable, and some has its position.
   const shownNames = new Set(
     hostChanges.map(({ keys }) => variableName(keys[0] ?? '', current.inventory.ansible)),
   );
@@ -93,7 +86,7 @@ export function compareGroupVariables(
     sideKeys.some(
       (side) => difference[side] && shownPositions[side].has(keyOfPosition(difference[side])),
     );
-  return pairByName(byGroup).flatMap(([group, variables]) =>
+  return pairByName(variablesByGroup).flatMap(([group, variables]) =>
     pairByName(variables).flatMap(([name, values]) =>
       differences(values.old, values.new, ['vars', name])
         .filter((difference) => !(shownNames.has(name) && isAtShownPosition(difference)))
@@ -104,11 +97,27 @@ export function compareGroupVariables(
   );
 }
 
+/** Returns a function that gives the new name of an old group, which differs if its tag was renamed. */
+export function groupRenamer(
+  { old, new: current }: Both<ResolvedInventory>,
+  renames: TagRenames,
+): (group: string) => string {
+  const names = new Map(
+    [...renames].flatMap(([oldTag, newTag]) => {
+      const newNames = listTagGroups(newTag, current.inventory);
+      return listTagGroups(oldTag, old.inventory).map(
+        (name, index) => [name, newNames[index] ?? name] as const,
+      );
+    }),
+  );
+  return (group) => names.get(group) ?? group;
+}
+
 /**
  * All groups, but only one for each tag. A tag may have a second group under another name, which would repeat each
  * change.
  */
-function listMainGroups(resolved: ResolvedInventory): readonly Group[] {
+function listDistinctGroups(resolved: ResolvedInventory): readonly Group[] {
   const isMain = (name: string): boolean => !indexSecondNames(resolved.inventory).has(name);
   return buildGroups(resolved)
     .filter(({ name }) => isMain(name))
@@ -126,7 +135,7 @@ function listUsedDefaults({ inventory, hosts }: ResolvedInventory): readonly str
  * Maps groups to their variables. These are the `defaults` of the groups without hosts. With `carriesVars`, which
  * stands for the option `group_variables`, they are also the `vars` of all groups.
  */
-function findMainVariables(
+function findComparedVariables(
   resolved: ResolvedInventory,
   carriesVars: boolean,
   hasHosts: (group: string) => boolean,

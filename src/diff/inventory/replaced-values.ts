@@ -4,8 +4,6 @@
  *
  *     old:  command: login --pin 1234
  *     new:  command: login --pin {{ vault_pin }}
- *
- * A *layer* is one map of variables, such as the `vars` of a tag or a file in `group_vars`.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -18,7 +16,7 @@ import type { Difference } from '../../inventory/resolve/node-differences.js';
 import { unite } from '../model/lists.js';
 
 interface WrittenVariables {
-  /** The variables of each layer, in written order. */
+  /** The variables of each *layer*, in written order. A layer is one map, such as a file in `group_vars`. */
   readonly layers: Both<readonly (readonly [name: string, entries: readonly Entry[]])[]>;
   /** How many secrets a value has or reads. */
   readonly countReferences: (value: Node) => number;
@@ -39,32 +37,34 @@ export function findReplacedValues(
       ...pairWritten(written, side),
     ];
     // A pair counts if its value on the other side has or reads more secrets.
-    const lost = pairs.flatMap(([plain, reference]) => {
+    const replacements = pairs.flatMap(([plain, reference]) => {
       if (plain === undefined || reference === undefined) return [];
       if (written.countReferences(reference) <= written.countReferences(plain)) return [];
-      // `kept` are the strings of the value with the reference. `texts` are those that only the plain value has.
+      // `kept` are the strings of the value with the reference. `lost` are those that only the plain value has.
       const kept = new Set(textsIn(reference));
-      return { kept: [...kept], texts: textsIn(plain).filter((text) => !kept.has(text)) };
+      return { kept: [...kept], lost: textsIn(plain).filter((text) => !kept.has(text)) };
     });
-    if (lost.length === 0) return [];
+    if (replacements.length === 0) return [];
     const definitions = groupedBy(
       written.layers[side].flatMap(([, entries]) => entries),
       ({ key }) => key,
     );
-    const readTexts = (name: string): readonly string[] =>
+    const textsOfVariable = (name: string): readonly string[] =>
       definitions.get(name)?.flatMap(({ value }) => textsIn(value)) ?? [];
-    const replaced = unite(lost, ({ texts, kept }) => {
-      // If a replaced text is a template, the secret may be in the variables that it has read and the new text does not.
-      // Their texts are searched too, at any depth.
+    const secretParts = unite(replacements, ({ lost, kept }) => {
+      // If `{{ pin }}` becomes `{{ vault_pin }}`, the secret is in the value of `pin`. So the variables that only the
+      // lost texts read are searched too, at any depth.
       const keptNames = new Set(kept.flatMap(listNames));
-      const starts = texts.flatMap(listNames).filter((name) => !keptNames.has(name));
-      const names = reachableFrom(starts, (name) => readTexts(name).flatMap(listNames));
+      const lostNames = lost.flatMap(listNames).filter((name) => !keptNames.has(name));
+      const lostAtAnyDepth = reachableFrom(lostNames, (name) =>
+        textsOfVariable(name).flatMap(listNames),
+      );
       const keptWords = new Set(kept.flatMap(listWords));
-      return [...texts, ...[...names].flatMap(readTexts)].flatMap((text) =>
+      return [...lost, ...[...lostAtAnyDepth].flatMap(textsOfVariable)].flatMap((text) =>
         listSecretParts(text, keptWords),
       );
     });
-    return replaced.map((text) => ({ text, side }));
+    return secretParts.map((text) => ({ text, side }));
   });
 }
 
@@ -77,7 +77,7 @@ function listNames(text: string): readonly string[] {
   return (text.match(anyTag) ?? []).flatMap((code) => code.match(/[a-z_]\w*/gi) ?? []);
 }
 
-/** The literal words of a text: those outside its code, and those in the strings of its code. */
+/** The literal words of a text, outside its code or quoted in it: `a={{ b | d("c") }}` has `a` and `c`. */
 function listWords(text: string): readonly string[] {
   const literal = text.replaceAll(
     anyTag,
@@ -99,7 +99,7 @@ function listSecretParts(text: string, keptWords: ReadonlySet<string>): readonly
 
 /**
  * Pairs each variable of one side with its value in the same layer of the other side. A variable that is gone there is
- * paired with each added variable that may be its successor under a new name.
+ * paired with each added variable that may be its successor under a new name; see `listUnshared`.
  */
 function pairWritten(
   { layers }: WrittenVariables,
@@ -107,22 +107,22 @@ function pairWritten(
 ): (readonly [Node, Node | undefined])[] {
   const otherLayers = groupedBy(layers[otherOf(side)], ([name]) => name);
   // Several layers may have the same name. Their entries count as one list.
-  return [...groupedBy(layers[side], ([name]) => name)].flatMap(([name, parts]) => {
-    const entries = parts.flatMap(([, ofPart]) => ofPart);
-    const counterparts = otherLayers.get(name)?.flatMap(([, ofPart]) => ofPart) ?? [];
-    const values = new Map(counterparts.map(({ key, value }) => [key, value]));
+  return [...groupedBy(layers[side], ([name]) => name)].flatMap(([name, sameNamedLayers]) => {
+    const entries = sameNamedLayers.flatMap(([, ofLayer]) => ofLayer);
+    const counterparts = otherLayers.get(name)?.flatMap(([, ofLayer]) => ofLayer) ?? [];
+    const counterpartByKey = new Map(counterparts.map(({ key, value }) => [key, value]));
     const keys = new Set(entries.map(({ key }) => key));
-    const removed = listClues(entries, values);
+    const removed = listUnshared(entries, counterpartByKey);
     // An added variable with the text of a removed one is a mere rename, and replaces nothing.
     const removedTexts = new Set(removed.map(({ value }) => textsIn(value).join('\n')));
     const addedByClue = groupedBy(
-      listClues(counterparts, keys)
+      listUnshared(counterparts, keys)
         .filter(({ value }) => !removedTexts.has(textsIn(value).join('\n')))
         .flatMap(({ value, clues }) => clues.map((clue) => ({ value, clue }))),
       ({ clue }) => clue,
     );
     return [
-      ...entries.map(({ key, value }) => [value, values.get(key)] as const),
+      ...entries.map(({ key, value }) => [value, counterpartByKey.get(key)] as const),
       ...removed.flatMap(({ value, clues }) =>
         clues
           .flatMap((clue) => addedByClue.get(clue)?.slice(0, maxSuccessors) ?? [])
@@ -135,18 +135,25 @@ function pairWritten(
 /** The most successors for one clue. This keeps the work linear if all variables of a file are renamed. */
 const maxSuccessors = 50;
 
+interface UnsharedVariable {
+  readonly value: Node;
+  readonly clues: readonly string[];
+}
+
 /**
  * Lists the variables whose keys are not `shared` with the other side. The *clues* of each help to find it there under
- * a new name: the last shared key before it, and the words of its name.
+ * a new name: the last shared key before it, and the words of its name. Below a shared `user`, `db_pin` has the clues
+ * `after user`, `db` and `pin`.
  */
-function listClues(
+function listUnshared(
   entries: readonly Entry[],
   shared: { has(key: string): boolean },
-): readonly { readonly value: Node; readonly clues: readonly string[] }[] {
-  let previous = '';
+): readonly UnsharedVariable[] {
+  let lastSharedKey = '';
   return entries.flatMap(({ key, value }) => {
-    if (!shared.has(key)) return { value, clues: [`after ${previous}`, ...key.split(/[\W_]+/)] };
-    previous = key;
+    if (!shared.has(key))
+      return { value, clues: [`after ${lastSharedKey}`, ...key.split(/[\W_]+/)] };
+    lastSharedKey = key;
     return [];
   });
 }

@@ -1,6 +1,8 @@
 /**
  * Compares the content of the files that a service templates or copies, and finds the units that restart or reload if
- * such a file changes.
+ * such a file changes. Services are defined in an `inventory.yaml` of this tool. If the template of `configs.main` is
+ * edited, the change has the keys `configs.main.template.content`, and restarts each process whose `restart_on` has
+ * `config.main`.
  */
 import { locate } from '../sides/service-files.js';
 import { compareContents } from './contents.js';
@@ -24,10 +26,12 @@ export function compareTemplates(sides: Both<Side>, services: Both<Service>): Ch
   );
   return serviceFiles(services.new.components).flatMap((file) => {
     const configs = { old: oldConfigs.get(identify(file)), new: file.config };
-    // The keys under which each side has stored the content.
-    const paths = mapBoth(configs, (config) => config && locate(config));
-    if (!isOnBothSides(paths)) return [];
-    const contents = mapBoth(paths, (path, side) => sides[side].templates?.get(path));
+    // `locate` gives the key under which a side has stored the content in its `templates`.
+    const storageKeys = mapBoth(configs, (config) => config && locate(config));
+    if (!isOnBothSides(storageKeys)) return [];
+    const contents = mapBoth(storageKeys, (storageKey, side) =>
+      sides[side].templates?.get(storageKey),
+    );
     const isSensitive = [configs.old, configs.new].some((config) => config && hidesContent(config));
     const compare = (keys: readonly string[], files: Both<TemplateFile | undefined>): Change[] =>
       compareContents(
@@ -36,12 +40,12 @@ export function compareTemplates(sides: Both<Side>, services: Both<Service>): Ch
         files,
         isSensitive,
       );
-    const included = [...(contents.new?.included?.keys() ?? [])].filter((name) =>
+    const sharedIncludes = [...(contents.new?.included?.keys() ?? [])].filter((name) =>
       contents.old?.included?.has(name),
     );
     return [
       ...compare(['content'], contents),
-      ...included.flatMap((name) =>
+      ...sharedIncludes.flatMap((name) =>
         compare(
           ['includes', name],
           mapBoth(contents, (content) => content?.included?.get(name)),
@@ -75,6 +79,7 @@ export function findUnitEffects(
   if (field !== 'template' && field !== 'copy' && field !== 'state') return undefined;
   const running = processes.filter(({ state }) => state === 'running');
   const trigger = kind === 'configs' ? `config.${name}` : undefined;
+  // A process restarts if it watches the changed config, or if the changed file is one of its own.
   const restarted = running.filter(
     (process) =>
       process.restartOn.some((on) => on.name === trigger) ||

@@ -11,9 +11,9 @@ import type { PlaySide } from '../plays/play-side.js';
 
 /** A warning or error of `lint`, without its message. Its `subject` and `suggestion` are names, and never values. */
 export interface LintFinding extends GateWarning {
-  /** What it is about, as it is written. It tells findings apart, and may be a secret, so it is never printed. */
+  /** The code or name that the finding is about, as it is written. It may be a secret, so it is only compared. */
   readonly text: string;
-  /** False if `text` is an expression or a value. Such a finding stays the same when that is edited. */
+  /** False if `text` is an expression or a value. Such a finding counts as the same one after an edit of its `text`. */
   readonly isName: boolean;
   readonly isError: boolean;
 }
@@ -27,7 +27,8 @@ export interface LintedSide {
 
 export interface SideLinter {
   /**
-   * The result for the new side. `others` are the warnings of the request that its comments and levels do not turn off.
+   * The result for the new side. `others` are the warnings of `diff` itself, from `LinterRequest`, without those that a
+   * comment or a configured level turns off.
    */
   readonly current: LintedSide & { readonly others: readonly GateWarning[] };
   /** Whether the findings with this code say that a name is missing, such as a variable that nothing sets or reads. */

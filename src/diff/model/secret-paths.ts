@@ -39,10 +39,12 @@ export function createSecretTest(secrets: readonly SecretPath[]): SecretTest {
   return (path, scalar) =>
     byName.get(String(path[0]))?.some(({ keys, label }) => {
       if (keys.length > path.length || !overlap(keys, path)) return false;
-      // A value below the secret is judged by its own last key, with the label as the name of the map that holds it.
-      const inner = path.slice(keys.length).findLast((key) => typeof key === 'string');
-      const place = { name: inner ?? label, holder: holderBelow({ name: label }) };
+      // With the secret `wg`, the value `wg.peer.key` is judged by its own last key, `key`, as if it stood in a map
+      // that has the label as its name.
+      const lastKey = path.slice(keys.length).findLast((key) => typeof key === 'string');
+      const place = { name: lastKey ?? label, holder: holderBelow({ name: label }) };
       const text = String(scalar.value);
+      // A word such as `yes` is no secret. A template may have one as its fallback, as in `{{ pw | default("x") }}`.
       return (
         !isBooleanWord(text) &&
         (isSecretAt(place, scalar) || findSecretFallbacks(place, text).length > 0)
@@ -61,7 +63,7 @@ export function variablePathOf(
   return reorders === undefined ? keys.slice(subject === 'group' ? 1 : 0) : [];
 }
 
-/** Whether one path leads to the other, or into it. */
+/** Whether one path starts with the other, as `wg.key` starts with `wg`. A `null` in `left` matches any key. */
 export function overlap(left: ValueKeys, right: ValueKeys | Path): boolean {
   return left.every((key, index) => key === null || key === String(right[index] ?? key));
 }

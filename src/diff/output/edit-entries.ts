@@ -1,6 +1,8 @@
 /**
- * The entries for edited lines that change no task: the *unexplained* edits, for which no effect was found, and the
- * *idle* ones, which reach no host for a known reason. An entry names the edited key and its place, but no value.
+ * The entries of a review for edited lines that change no task. An edit is *unexplained* if no effect was found, and
+ * *idle* if it reaches no host for a known reason. An entry names the edited key and its place, but no value:
+ *
+ *     ? app_port  edited, but no effect was found  group_vars/all.yml:3
  */
 import { shorten } from '../../base/text/shorten.js';
 import { type ShownEdit, splitBy, unite } from '../model/review.js';
@@ -9,8 +11,8 @@ import { selectDoubts, type MergedReview } from './merged-review.js';
 import { nameSome } from '../../base/text/some-names.js';
 
 /**
- * Edited keys share an entry if they are in one file. Whole files, which have no key, share one if they have the
- * same reason.
+ * Edited keys share an entry if they are in one file. Whole files, whose `key` is empty, share an entry if they have
+ * the same reason. With `-v`, each edit has its own entry.
  */
 export function listUnexplainedEdits(merged: MergedReview): readonly Entry[] {
   const groups = splitBy(selectDoubts(merged, 'unexplained-edit'), (edit) =>

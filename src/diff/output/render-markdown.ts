@@ -31,6 +31,7 @@ interface MarkdownOptions {
 
 export function renderMarkdown(page: Page, options: MarkdownOptions = {}): string {
   const { limit = maxMarkdownLength, command = 'inventory-script diff', markers = [] } = options;
+  // The texts of a page are functions, which get the way to quote a name.
   const head = `**${page.verdict(quote)}**\n`;
   const closing = page.closing(quote);
   const end =
@@ -90,8 +91,12 @@ function cut(block: Block, room: number): { readonly text: string; readonly omit
   const noteRest = (count: number): string => `  … ${counted(count, 'more line')}`;
   let left = room - (whole.length - lines.join('\n').length) - noteRest(lines.length).length;
   if (left < 0) return { text: '', omitted: lines.length };
-  // Lines are kept from the start, for as long as they fit.
-  const kept = lines.filter(({ length }) => (left -= length + 1) >= 0);
+  const kept: string[] = [];
+  for (const line of lines) {
+    left -= line.length + 1;
+    if (left < 0) break;
+    kept.push(line);
+  }
   const omitted = lines.length - kept.length;
   return { text: fence(block, [...kept, noteRest(omitted)]), omitted };
 }
@@ -105,12 +110,15 @@ function cut(block: Block, room: number): { readonly text: string; readonly omit
 function shareRoom(lengths: readonly number[], room: number): readonly number[] {
   const [first = 0] = lengths;
   const reserved = first <= room / 4 ? first : 0;
-  const others = [...lengths.entries()].slice(1);
+  const laterSections = [...lengths.entries()].slice(1);
   let free = room - Math.max(reserved, Math.min(first, minSectionLength));
-  // Each admitted section takes its minimum from `free`, the last two first. Once that is used up, none is admitted.
-  const admitted = [...others.slice(-2), ...others.slice(0, -2)].filter(
-    ([, length]) => (free -= Math.min(length, minSectionLength)) >= 0,
-  );
+  // Each admitted section takes its minimum from `free`, the last two sections first.
+  const admitted: [index: number, length: number][] = [];
+  for (const [index, length] of [...laterSections.slice(-2), ...laterSections.slice(0, -2)]) {
+    free -= Math.min(length, minSectionLength);
+    if (free < 0) break;
+    admitted.push([index, length]);
+  }
   // The smallest need is served first, so that what it leaves of its equal share goes to the larger ones.
   const needs = [[0, first - reserved] as const, ...admitted].sort(
     ([, left], [, right]) => left - right,
@@ -138,6 +146,7 @@ function ticksAround(text: string): string {
 /** A code span, even if the name has backticks. */
 function quote(name: string): string {
   const text = escapeControls(shorten(name, 400));
+  // Markdown needs a space between the ticks and a backtick, and strips one space from each end if both have one.
   const pad = /^`|`$|^ .* $/.test(text) ? ' ' : '';
   return `${ticksAround(text)}${pad}${text}${pad}${ticksAround(text)}`;
 }

@@ -44,26 +44,24 @@ import { nameSome } from '../../base/text/some-names.js';
 
 type Task = WithInventories<ShownTask>;
 
-/**
- * All findings with the same task and result, as one. Its `ways` are the single findings, which differ in their hosts,
- * playbooks or conditions.
- */
-type Joined = Task & {
-  readonly ways: Group<Task>;
-  /** Set if the task starts to run here because it has moved: the finding that says where it stops. */
-  readonly movedFrom?: Joined | undefined;
+/** One task with one result. It joins the `uses` of the task, which differ in hosts, playbooks or conditions. */
+type JoinedTask = Task & {
+  readonly uses: Group<Task>;
+  /** Set if the task starts to run here because it has moved: the entry that says where it stops. */
+  readonly movedFrom?: JoinedTask | undefined;
 };
 
 /** A single line of arguments up to this length stands beside the name of its task. */
 const maxInline = 100;
 
+/** An `Effect` is the rows of one entry, with the hosts and causes by which the page arranges the entries. */
 export function listTaskEffects(merged: MergedReview, tasks: readonly Task[]): readonly Effect[] {
   // With `-v`, each task is its own key, and so gets an entry of its own.
-  const byCause = splitBy(pairMoves(joinWays(tasks)), (task) =>
+  const byCause = splitBy(pairMoves(joinUses(tasks)), (task) =>
     merged.isVerbose ? task : keyOfCause(task),
   );
   let room = maxAddedRows;
-  const groups = byCause.flatMap((group): readonly Group<Joined>[] => {
+  const groups = byCause.flatMap((group): readonly Group<JoinedTask>[] => {
     // The tasks of a newly written role each get an entry, as long as there is room for them.
     const size = group.reduce((sum, { lines }) => sum + 1 + lines.length, 0);
     if (size > room || !isNewlyWritten(group[0])) return [group];
@@ -73,22 +71,22 @@ export function listTaskEffects(merged: MergedReview, tasks: readonly Task[]): r
   return groups.map((group) => toEffect(merged, group));
 }
 
-function isNewlyWritten({ status, isEdited, movedFrom }: Joined): boolean {
+function isNewlyWritten({ status, isEdited, movedFrom }: JoinedTask): boolean {
   return status === 'added' && isEdited && movedFrom === undefined;
 }
 
-function joinWays(tasks: readonly Task[]): readonly Joined[] {
+function joinUses(tasks: readonly Task[]): readonly JoinedTask[] {
   const byResult = splitBy(tasks, (task) => {
     const { place, status, kind, name, lines, reason, standIn, onlyWith } = task;
     const subject = [place.text, kind, nameModule(task), name];
     return JSON.stringify([subject, status, lines, reason, standIn === undefined, onlyWith]);
   });
-  return byResult.map((ways) => ({
-    ...ways[0],
-    ...joinScopes(ways),
-    ways,
-    playbooks: unite(ways, ({ playbooks }) => playbooks),
-    isOfRole: ways.every(({ isOfRole }) => isOfRole),
+  return byResult.map((uses) => ({
+    ...uses[0],
+    ...joinScopes(uses),
+    uses,
+    playbooks: unite(uses, ({ playbooks }) => playbooks),
+    isOfRole: uses.every(({ isOfRole }) => isOfRole),
   }));
 }
 
@@ -96,35 +94,35 @@ function joinWays(tasks: readonly Task[]): readonly Joined[] {
  * A task that stops on some hosts or in some playbook, and starts with the same text elsewhere, has moved. Only the
  * start is kept.
  */
-function pairMoves(tasks: readonly Joined[]): readonly Joined[] {
-  const identify = (task: Joined): string | undefined =>
+function pairMoves(tasks: readonly JoinedTask[]): readonly JoinedTask[] {
+  const identify = (task: JoinedTask): string | undefined =>
     startsOrStops(task) && task.textDigest !== undefined
       ? JSON.stringify([task.textDigest, task.inventories, task.name, task.role, task.lines])
       : undefined;
-  const sources = new Map<Joined, Joined>();
+  const stoppedByStarted = new Map<JoinedTask, JoinedTask>();
   for (const alike of splitBy(tasks, identify)) {
     const stopping = alike.filter(({ status }) => status === 'no longer run');
     const starting = alike.filter(({ status }) => status === 'added');
     if (starting.length !== stopping.length) continue;
     for (const [index, task] of starting.entries()) {
-      const source = stopping[index];
-      if (source && keyOfHostsAndPlaybooks(source) !== keyOfHostsAndPlaybooks(task))
-        sources.set(task, source);
+      const stopped = stopping[index];
+      if (stopped && keyOfHostsAndPlaybooks(stopped) !== keyOfHostsAndPlaybooks(task))
+        stoppedByStarted.set(task, stopped);
     }
   }
-  const gone = new Set(sources.values());
+  const movedAway = new Set(stoppedByStarted.values());
   return tasks
-    .filter((task) => !gone.has(task))
-    .map((task) => ({ ...task, movedFrom: sources.get(task) }));
+    .filter((task) => !movedAway.has(task))
+    .map((task) => ({ ...task, movedFrom: stoppedByStarted.get(task) }));
 }
 
-/** Equal for tasks that run on the same hosts in the same playbooks. */
-function keyOfHostsAndPlaybooks(task: Joined): string {
+/** Equal for tasks that run on the same hosts (their *scope*) in the same playbooks. */
+function keyOfHostsAndPlaybooks(task: JoinedTask): string {
   return keyOfScope(task) + task.playbooks.join();
 }
 
 /** Equal for the tasks that share an entry. A task that needs an entry of its own is its own key. */
-function keyOfCause(task: Joined): unknown {
+function keyOfCause(task: JoinedTask): unknown {
   const { status, role, lines, kind, movedFrom } = task;
   const inheritedCondition = startsOrStops(task) ? task.inheritedCondition : undefined;
   const key = (...parts: readonly unknown[]): string =>
@@ -137,12 +135,13 @@ function keyOfCause(task: Joined): unknown {
   if (kind === 'play' && lines.length > 0) return JSON.stringify([status, lines]);
   // Tasks below the same edited `when`.
   if (inheritedCondition !== undefined) return key(role, inheritedCondition);
+  // `isOfRole` says that the task starts or stops with its whole role, or only inherits a changed keyword. The tasks of
+  // a role then share an entry, and so do the tasks that inherit the same change.
   if (!task.isOfRole || kind === 'play') return task;
-  // With `isOfRole`, the task starts or stops with its whole role, or only inherits a changed keyword.
   return startsOrStops(task) ? JSON.stringify([status, role, isNewlyWritten(task)]) : key(lines);
 }
 
-function toEffect(merged: MergedReview, group: Group<Joined>): Effect {
+function toEffect(merged: MergedReview, group: Group<JoinedTask>): Effect {
   const [first] = group;
   const hasMovedOnSameHosts = first.movedFrom && keyOfScope(first.movedFrom) === keyOfScope(first);
   const sign = hasMovedOnSameHosts ? '~' : signs[first.status];
@@ -154,7 +153,7 @@ function toEffect(merged: MergedReview, group: Group<Joined>): Effect {
     noun: 'task',
     names: group.map(titleOf),
     causes: unite(
-      group.flatMap(({ ways }) => ways),
+      group.flatMap(({ uses }) => uses),
       ({ causes }) => causes,
     ),
     isEdited: first.isEdited && (isSingle || !first.isOfRole),
@@ -177,12 +176,13 @@ function countsAsTask({ kind }: ShownTask): boolean {
   return kind === 'task' || kind === 'vault' || kind === 'unread';
 }
 
-function describeTask(merged: MergedReview, sign: Sign, task: Joined): Entry {
-  const { status, name, onlyWith, ways, lines } = task;
+function describeTask(merged: MergedReview, sign: Sign, task: JoinedTask): Entry {
+  const { status, name, onlyWith, uses, lines } = task;
   const shown = merged.isVerbose ? lines : lines.slice(0, countShownLines(task));
-  const readers = unite(ways, (way) => way.readers).map((reader) => `"${shorten(reader, 60)}"`);
+  const readers = unite(uses, (use) => use.readers).map((reader) => `"${shorten(reader, 60)}"`);
   const editedWhen = lines.find(({ key }) => key === 'when')?.text;
-  const [label, condition] = describeWays(ways, merged.isVerbose, editedWhen);
+  // `label` is a word such as "rescue", and `condition` says what a run has yet to decide.
+  const [label, condition] = describeWays(uses, merged.isVerbose, editedWhen);
   const namesModule = name !== undefined && countsAsTask(task);
   const inline = inlineOf(shown);
   const remarks = [
@@ -195,6 +195,7 @@ function describeTask(merged: MergedReview, sign: Sign, task: Joined): Entry {
   return [
     row(sign, [
       titleOf(task),
+      // The module without its collection: `apt` for `ansible.builtin.apt`.
       namesModule ? nameModule(task).replace(/^.*\./, '') : '',
       describeStatus(merged, [task]),
       inline,
@@ -202,7 +203,7 @@ function describeTask(merged: MergedReview, sign: Sign, task: Joined): Entry {
       // "no longer runs  if x" would say that it still runs otherwise.
       status === 'no longer run' && condition !== '' ? `(it ran ${condition})` : condition,
       onlyWith && `only with --tags ${onlyWith.join(',')}`,
-      status === 'no longer run' ? '' : describeNotified(ways),
+      status === 'no longer run' ? '' : describeNotified(uses),
       at(task.place),
     ]),
     ...(inline ? [] : shown).map(showLine),
@@ -214,15 +215,16 @@ function describeTask(merged: MergedReview, sign: Sign, task: Joined): Entry {
  * How many lines of a task are shown without `-v`. An edited task shows all, except that a few items are enough for
  * a loop that is added or removed whole.
  */
-function countShownLines(task: Joined): number {
+function countShownLines(task: JoinedTask): number {
   if (!task.isEdited) return 20;
+  // `isOfItems` says that only some items of the loop start or stop, and these are all shown.
   const listsItems =
     startsOrStops(task) && !task.isOfItems && task.lines.every(({ sign }) => sign === ' ');
   return listsItems && task.lines.length > 4 ? 3 : Infinity;
 }
 
 /** One entry for several tasks with the same cause. It counts them, and shows the lines that they share. */
-function describeGroup(merged: MergedReview, sign: Sign, group: Group<Joined>): Entry {
+function describeGroup(merged: MergedReview, sign: Sign, group: Group<JoinedTask>): Entry {
   const [first] = group;
   const roles = group.every(({ role }) => role) ? unite(group, ({ role = '' }) => role) : [];
   const count = counted(countPlaces(group), first.kind === 'play' ? 'play' : 'task');
@@ -235,7 +237,7 @@ function describeGroup(merged: MergedReview, sign: Sign, group: Group<Joined>): 
     : first.lines;
   const inline = inlineOf(shared);
   const guards = keepShared(group.map((task) => task.guards));
-  const labels = keepShared(group.map(({ ways }) => listLabels(ways)));
+  const labels = keepShared(group.map(({ uses }) => listLabels(uses)));
 
   return [
     row(sign, [
@@ -261,7 +263,7 @@ export function countPlaces(tasks: readonly Pick<ShownTask, 'place'>[]): number 
 }
 
 /** What happens to the tasks, if their sign does not say it. */
-function describeStatus(merged: MergedReview, group: Group<Joined>): string {
+function describeStatus(merged: MergedReview, group: Group<JoinedTask>): string {
   const [task] = group;
   const { status, movedFrom } = task;
   const runs = countPlaces(group) === 1 ? 'runs' : 'run';
@@ -272,8 +274,8 @@ function describeStatus(merged: MergedReview, group: Group<Joined>): string {
       movedFrom.playbooks.join() === task.playbooks.join() ? [] : [nameSome(movedFrom.playbooks)];
     return `moved here from ${[...hosts, ...playbooks].join(' in ')}`;
   }
-  const isOfItems = group.every(({ ways }) =>
-    ways.every((way) => startsOrStops(way) && way.isOfItems),
+  const isOfItems = group.every(({ uses }) =>
+    uses.every((use) => startsOrStops(use) && use.isOfItems),
   );
   if (isOfItems)
     return status === 'added' ? `${runs} for more items` : `no longer ${runs} for some items`;
@@ -291,7 +293,7 @@ function explain(task: ShownTask): string {
   const { status, reason } = task;
   const missingName = findMissingName(task);
   if (missingName?.isExpected) return describeExpected(missingName.name);
-  // "Not known" says that an added role is missing.
+  // The section "Not known" already says that an added role is missing.
   if (task.kind === 'role' && startsOrStops(task)) return '';
   // The changed inputs stand beside the task as its causes.
   if (findUncertainty(task, 'changed inputs') && task.causes.length > 0) return '';

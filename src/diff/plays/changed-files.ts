@@ -55,11 +55,14 @@ export function joinRenamed(
   return unite(files, (file) => byOld.get(file.old) ?? byNew.get(file.new) ?? file);
 }
 
-/** `owners` has the changed `group_vars` and `host_vars`, which count as covered if their values were compared. */
+/**
+ * Drops the files whose changes the comparison of the inventories has shown already. `owners` has the changed files of
+ * `group_vars` and `host_vars`, for each group or host. These count as shown if their folder was compared.
+ */
 export function listCandidates(
   sides: Both<PlaySide>,
   owners: readonly OwnerFiles[],
-  all: readonly ChangedFile[],
+  changed: readonly ChangedFile[],
 ): readonly ChangedFile[] {
   const isCovered = mapBoth(sides, (side, key) =>
     createCoverageTest(
@@ -67,15 +70,36 @@ export function listCandidates(
       owners.flatMap((owner) => (owner.side.isCompared(owner.parent) ? owner.paths[key] : [])),
     ),
   );
-  return all.filter(
+  return changed.filter(
     (file) =>
       !isCovered.old(file.old) && !isCovered.new(file.new) && !onlySwitchesInventory(sides, file),
   );
 }
 
+/** Leaves out the files that nothing can reach, where that is quick to see. */
+export function listReachable(
+  sides: Both<PlaySide>,
+  files: readonly ChangedFile[],
+): readonly ChangedFile[] {
+  const mayBeReachedOn = (side: PlaySide, path: string): boolean =>
+    existsOn(side, path) &&
+    mayBeReached(side.files, side.root, [...listSourcePaths(side), ...side.unreadSources], path);
+  return files.filter((file) => {
+    if (mayBeReachedOn(sides.new, file.new)) return true;
+    // The old side is asked only for a deleted file or a playbook. If any other file has lost its use, the file that
+    // named it has changed too, and is listed itself.
+    const needsOldSide = isPlaybook(sides.old.files, file.old) || !existsOn(sides.new, file.new);
+    return needsOldSide && mayBeReachedOn(sides.old, file.old);
+  });
+}
+
 /**
- * Whether the only edit of an `ansible.cfg` is that `inventory` names the sources of the new side instead of those of
- * the old side. The `setUpLines`, which enable a typed inventory, may be added too.
+ * Whether an `ansible.cfg` changes only so that it names the compared inventory on each side:
+ *
+ *     old:  inventory = hosts.ini
+ *     new:  inventory = inventory.yaml
+ *
+ * If the new one is an `inventory.yaml` of this tool (`typed`), the `setUpLines` that enable it may be added too.
  */
 function onlySwitchesInventory(sides: Both<PlaySide>, file: ChangedFile): boolean {
   if (!file.new.endsWith('.cfg')) return false;
@@ -84,18 +108,19 @@ function onlySwitchesInventory(sides: Both<PlaySide>, file: ChangedFile): boolea
   const isIgnored: IgnoredLine = (line, section) =>
     section === '[inventory]' ? isTyped && setUpLines.has(line) : /^inventory\s*[=:]/.test(line);
   if (!differs(files, file) || !haveSameSettings(files, file, isIgnored)) return false;
-  // The setting must name exactly the compared sources on both sides, or else concern another environment on both.
-  const isDefault = mapBoth(sides, (side, key) => {
+  // The setting must name exactly the compared sources on both sides, or on neither.
+  const namesComparedSources = mapBoth(sides, (side, key) => {
     const { system } = side.files;
-    const named = readSettingsFile(system, file[key]).get(settings.DEFAULT_HOST_LIST)?.value ?? [];
+    const configured =
+      readSettingsFile(system, file[key]).get(settings.DEFAULT_HOST_LIST)?.value ?? [];
     const sources = [side.inventory.path, ...listSourcePaths(side)];
     return (
-      sources.every((source) => isNamedBy(system, named, source)) &&
-      named.every((setting) => sources.some((source) => isNamedBy(system, [setting], source)))
+      sources.every((source) => isNamedBy(system, configured, source)) &&
+      configured.every((setting) => sources.some((source) => isNamedBy(system, [setting], source)))
     );
   });
   return (
-    isDefault.old === isDefault.new &&
+    namesComparedSources.old === namesComparedSources.new &&
     sides.old.unreadSources.length + sides.new.unreadSources.length === 0
   );
 }
@@ -124,25 +149,28 @@ function leadsToSameFolder(sides: Both<PlaySide>, file: ChangedFile): boolean {
 }
 
 /**
- * Whether a path is in a folder of another tool, such as `.venv`. Nothing below `files/` is, since a task may copy all
- * of it.
+ * Whether a path is in a folder of another tool, such as `.venv/bin/pip`. The part from `files/` on is not looked at,
+ * since a task may copy all that lies there.
  */
-function isOfTools(name: string): boolean {
+function isInToolFolder(name: string): boolean {
   return /(?:^|\/)(?:node_modules|\.(?:git|hg|svn|terraform|tox|venv|cache))(?:\/|$)/.test(
     name.replace(/(?:^|\/)files\/.*/s, ''),
   );
 }
 
-/** With hidden files, because a task may copy one. A link to a folder counts as a file. */
+/** The files below a folder, also the hidden ones, which a task may copy. A link to a folder counts as a file. */
 function listAllFiles(system: System, start: string): readonly string[] {
-  const [files, folders]: [string[], string[]] = [[], [start]];
+  const files: string[] = [];
+  const folders = [start];
+  // The loop also visits the folders that it adds.
   for (const folder of folders)
     for (const name of system.listFolder(folder) ?? []) {
       const path = join(folder, name);
       if (files.length + folders.length > maxEntries) return files;
-      if (name === '.git' || isOfTools(relativePath(start, path))) continue;
+      if (name === '.git' || isInToolFolder(relativePath(start, path))) continue;
       const isFolder = system.kindOf(path) === 'folder' && system.realPath(path) === path;
-      (isFolder ? folders : files).push(path);
+      if (isFolder) folders.push(path);
+      else files.push(path);
     }
   return files;
 }
@@ -164,7 +192,7 @@ function createCoverageTest(
       typeof extra === 'string' ? [] : extra.source.path,
     ),
   ]);
-  // These are slow to find, and most changes are in the files above.
+  // The files of a typed inventory are slow to find, and most changes are in `compared`, so they are found on demand.
   const typedFiles = once(() => withRealPaths(listTypedFiles(inventory)));
   // A state file has a folder with its earlier versions, which changes with it.
   const histories = once(() => new Set([...typedFiles()].map(historyFolder)));
@@ -183,23 +211,6 @@ function listTypedFiles({ loaded, files, path }: OpenInventory): readonly string
   return [...own, ...ofUpstreams].flatMap(([role, paths]) =>
     role === 'secrets' || role === 'template' ? [] : paths,
   );
-}
-
-/** Leaves out the files that nothing can reach, where that is quick to see. */
-export function listReachable(
-  sides: Both<PlaySide>,
-  files: readonly ChangedFile[],
-): readonly ChangedFile[] {
-  const mayBeReachedOn = (side: PlaySide, path: string): boolean =>
-    existsOn(side, path) &&
-    mayBeReached(side.files, side.root, [...listSourcePaths(side), ...side.unreadSources], path);
-  return files.filter((file) => {
-    if (mayBeReachedOn(sides.new, file.new)) return true;
-    // The old side is asked only for a deleted file or a playbook. If any other file has lost its use, the file that
-    // named it has changed too, and is listed itself.
-    const needsOldSide = isPlaybook(sides.old.files, file.old) || !existsOn(sides.new, file.new);
-    return needsOldSide && mayBeReachedOn(sides.old, file.old);
-  });
 }
 
 /**

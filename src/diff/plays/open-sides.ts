@@ -1,6 +1,7 @@
 /**
- * Opens the projects around two loaded inventories. If the change renames a playbook, they are opened a second time
- * with that knowledge, so that both of its paths count as one file.
+ * Opens the project, with its playbooks and roles, around the loaded inventory of each side of `diff`. If the change
+ * renames a playbook, such as `web.yml` to `site.yml`, the projects are opened a second time with that knowledge, so
+ * that both paths count as one file.
  */
 import type { System } from '../../base/platform/system.js';
 import { runFolder } from '../../base/source/display-name.js';
@@ -32,14 +33,18 @@ export function openLoadedSides(
   return renamed.length === 0 ? sides : openPlaySides(system, sides, playbooks, renamed);
 }
 
+/** Collects what is needed to open the project of one side. Undefined if the side has no inventory. */
 function openSide(
   { side, inventory, unreadSources: unread, replacedFiles = [] }: LoadedSide,
   { tree, isInstalled, repository, privateSources, analysis, environment }: SideOrigin,
 ): OpenSide | undefined {
+  // `replacedFiles` were not read either: made-up hosts stand in for them.
   const unreadSources = [...unread.map(({ span }) => span.source.path), ...replacedFiles];
-  // Sources that are kept out of Git may lie outside the repository. The project is then where Ansible is run.
+  // Sources that are kept out of Git (`privateSources`) may lie outside the repository. The project is then looked for
+  // in `home`, the folder in which Ansible is run.
   const isOutside = privateSources && repository && !isWithin(repository.root, side.folder);
   const home = isOutside === true ? runFolder(analysis.files.system) : undefined;
+  // The folder of a nested project that has no inventory of its own, and uses this one.
   const borrower = environment?.borrower;
   return (
     inventory && {

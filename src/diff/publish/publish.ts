@@ -49,83 +49,16 @@ export type ChangesFor<Reader extends Audience> = {
   programs: ChangesForPrograms;
 }[Reader];
 
+/** Turns the changes of an inventory's hosts, groups and variables into the form that one audience gets. */
 type Publisher<Reader extends Audience> = (
   changes: readonly DisplayedChange[],
   notices: readonly DisplayedChange[],
 ) => ChangesFor<Reader>;
 
-/** The comparisons share one output, so a variable that is hidden in one of them is hidden in all. */
-function createPublisher<Reader extends Audience>(
-  comparisons: readonly WordedComparison[],
-  audience: Reader,
-): Publisher<Reader> {
-  const isSecret = anyOf(comparisons.map((comparison) => comparison.isSecret));
-  const allowance = createAllowance();
-  const publishers: { readonly [Each in Audience]: Publisher<Each> } = {
-    people: (changes, notices) => showChanges(changes, notices, isSecret),
-    programs: (changes, notices) => listChanges(changes, notices, allowance),
-  };
-  return publishers[audience];
-}
-
-/** `rest` is the verdict on the changed files that belong to no inventory. */
-function publishInventory<Reader extends Audience>(
-  comparison: WordedComparison,
-  publisher: Publisher<Reader>,
-  rest: Verdict,
-  failOn: GateLevel | undefined,
-): InventoryReview<ChangesFor<Reader>> {
-  const { names, hosts, isOrdinary, files, tasks, taskNotices } = comparison;
-  const { changes, redactedSides } = hidePlainText(comparison);
-  const hideCopies = createCopyHiders(comparison.replacedTexts).new;
-  // Conditions and paths may quote a text that the change has replaced with a secret, so its copies are hidden there
-  // too.
-  const withoutCopies = <Entry extends Record<'conditions' | 'guards', readonly string[]>>(
-    entry: Entry,
-  ): Entry => ({
-    ...entry,
-    conditions: entry.conditions.map(hideCopies),
-    guards: entry.guards.map(hideCopies),
-  });
-  const verdict = judge(comparison, failOn);
-  const { list = [], isComplete = false } = comparison.runs ?? {};
-  return {
-    ...publishRemainder(comparison, verdict),
-    runs: { list, isComplete: isComplete && verdict.isExhaustive && rest.isExhaustive },
-    names,
-    hosts,
-    isOrdinary,
-    redactedSides: sideKeys.filter(
-      (key) => redactedSides.includes(key) || comparison.redactedSides.includes(key),
-    ),
-    changes: publisher(changes, comparison.notices.map(displayChange)),
-    files: files.map((file) =>
-      withPlace({
-        ...withoutCopies(file),
-        path: hideCopies(file.path),
-        remarks: file.remarks.map(hideCopies),
-      }),
-    ),
-    tasks: tasks.map(withoutCopies).map(withPlace),
-    loadFailures: comparison.loadFailures.map((failure) =>
-      withPlace({ ...failure, reason: wordReason(failure.reason) }),
-    ),
-    warnings: comparison.warnings?.map(withPlace) ?? [],
-    taskNotices: taskNotices.map(withPlace),
-    omitsTasks: comparison.omitsTasks === true,
-    outsideHosts: listOutsideHosts(comparison),
-  };
-}
-
-/** The hosts of tasks and files that neither inventory has, such as the target of a `delegate_to`. */
-function listOutsideHosts({ sides, files, tasks }: WordedComparison): readonly string[] {
-  const hosts = new Set([...tasks, ...files].flatMap((entry) => entry.hosts));
-  for (const { resolved } of [sides.old, sides.new])
-    for (const { host } of resolved.hosts) hosts.delete(host.name);
-  return [...hosts].filter((host) => !isStandInName(host));
-}
-
-/** `remainder` has the doubts about the changed files that no inventory uses. */
+/**
+ * `entries` has one entry for each inventory. `remainder` has what could not be checked about the changed files that no
+ * inventory uses. `failOn` is the level of `--fail-on`.
+ */
 export function publish<Reader extends Audience>(
   entries: readonly InventoryEntry<WordedComparison>[],
   remainder: Remainder,
@@ -159,6 +92,80 @@ export function publishChanges<Reader extends Audience>(
   return createPublisher([], audience)(changes.map(displayChange), []);
 }
 
+/** The comparisons share one output, so a variable that is hidden in one of them is hidden in all. */
+function createPublisher<Reader extends Audience>(
+  comparisons: readonly WordedComparison[],
+  audience: Reader,
+): Publisher<Reader> {
+  const isSecret = anyOf(comparisons.map((comparison) => comparison.isSecret));
+  // A limit on the total size of the results of templates, which all inventories share.
+  const allowance = createAllowance();
+  const publishers: { readonly [Each in Audience]: Publisher<Each> } = {
+    people: (changes, notices) => showChanges(changes, notices, isSecret),
+    programs: (changes, notices) => listChanges(changes, notices, allowance),
+  };
+  return publishers[audience];
+}
+
+/** `restVerdict` is the verdict on the changed files that belong to no inventory. */
+function publishInventory<Reader extends Audience>(
+  comparison: WordedComparison,
+  publisher: Publisher<Reader>,
+  restVerdict: Verdict,
+  failOn: GateLevel | undefined,
+): InventoryReview<ChangesFor<Reader>> {
+  const { names, hosts, isOrdinary, files, tasks, taskNotices } = comparison;
+  const { changes, redactedSides } = hidePlainText(comparison);
+  const hideCopies = createCopyHiders(comparison.replacedTexts).new;
+  // Conditions and paths may quote a text that the change has replaced with a secret, so its copies are hidden there
+  // too.
+  const withoutCopies = <Entry extends Record<'conditions' | 'guards', readonly string[]>>(
+    entry: Entry,
+  ): Entry => ({
+    ...entry,
+    conditions: entry.conditions.map(hideCopies),
+    guards: entry.guards.map(hideCopies),
+  });
+  const verdict = judge(comparison, failOn);
+  const { list = [], isComplete = false } = comparison.runs ?? {};
+  return {
+    ...publishRemainder(comparison, verdict),
+    // The list of playbooks to run is complete only if nothing was left unchecked.
+    runs: { list, isComplete: isComplete && verdict.isExhaustive && restVerdict.isExhaustive },
+    names,
+    hosts,
+    isOrdinary,
+    redactedSides: sideKeys.filter(
+      (key) => redactedSides.includes(key) || comparison.redactedSides.includes(key),
+    ),
+    changes: publisher(changes, comparison.notices.map(displayChange)),
+    files: files.map((file) =>
+      withPlace({
+        ...withoutCopies(file),
+        path: hideCopies(file.path),
+        remarks: file.remarks.map(hideCopies),
+      }),
+    ),
+    tasks: tasks.map(withoutCopies).map(withPlace),
+    loadFailures: comparison.loadFailures.map((failure) =>
+      withPlace({ ...failure, reason: wordReason(failure.reason) }),
+    ),
+    warnings: comparison.warnings?.map(withPlace) ?? [],
+    taskNotices: taskNotices.map(withPlace),
+    omitsTasks: comparison.omitsTasks === true,
+    outsideHosts: listOutsideHosts(comparison),
+  };
+}
+
+/** The hosts of tasks and files that neither inventory has, such as the target of a `delegate_to`. */
+function listOutsideHosts({ sides, files, tasks }: WordedComparison): readonly string[] {
+  const hosts = new Set([...tasks, ...files].flatMap((entry) => entry.hosts));
+  for (const { resolved } of [sides.old, sides.new])
+    for (const { host } of resolved.hosts) hosts.delete(host.name);
+  return [...hosts].filter((host) => !isStandInName(host));
+}
+
+/** Publishes the verdict, the things that could not be checked (`doubts`), and the edits that reach no host. */
 function publishRemainder(remainder: Remainder, verdict: Verdict): ShownRemainder {
   const { comparesTasks, doubts, idleEdits = [] } = remainder;
   return {
@@ -172,6 +179,7 @@ function publishRemainder(remainder: Remainder, verdict: Verdict): ShownRemainde
   };
 }
 
+/** Puts the reason of a doubt into words, and removes what may hold a secret. */
 function publishDoubt(doubt: Doubt): WordedDoubt {
   switch (doubt.kind) {
     case 'unexplained-edit':

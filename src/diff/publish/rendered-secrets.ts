@@ -1,7 +1,10 @@
 /**
- * Finds the variables that a rendered file uses as secrets, so that the review hides them everywhere: `password = {{
- * pw }}` makes `pw` one. This file also prints destinations and attributes of files without the secret values in
- * them.
+ * Finds the variables that a rendered file uses as secrets, so that the review hides them everywhere. The line
+ * `password = {{ pw }}` makes `pw` a secret. This file also prints the destinations and attributes of files without the
+ * secret values in them.
+ *
+ * A rendered text comes as `segments`. A segment of the kind `value` is the result of one `{{ … }}`, and its `inputs`
+ * are the variables that it has read.
  */
 import {
   inBrackets,
@@ -16,7 +19,7 @@ import type { Path } from '../../analysis/templates/convert-value.js';
 import { findCopies, redactCopies } from '../../base/secrecy/redact-text.js';
 import { endsWithSecret } from '../../base/secrecy/secret-files.js';
 import { unquoted } from '../../base/yaml-tokens/scalars.js';
-import { splitLines } from './file-lines.js';
+import { splitLines, type FileLine, type Piece } from './file-lines.js';
 import { unnamedLabel, type SecretPath } from '../model/secret-paths.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { namesFetchedSecret } from '../../base/secrecy/fetched-secrets.js';
@@ -29,38 +32,47 @@ export function listRenderedSecrets(
   segments: readonly Segment[],
   isCommand = false,
 ): readonly SecretPath[] {
-  // A *piece* is the part of a text or value that lies on one line. One that only says which secret to fetch is left
-  // out.
-  const secretPieces = splitLines(segments, isCommand).flatMap(({ text: line, pieces }) => {
-    let end = 0;
-    return pieces.filter(({ text, secrets }) => {
-      end += text.length;
-      return secrets.length > 0 && !namesFetchedSecret(line, { start: end - text.length, end });
-    });
-  });
-  return [...groupedBy(secretPieces, ({ segment }) => segment)].flatMap(([leaf, pieces]) => {
-    if (leaf.kind !== 'value') return [];
+  const secretPieces = splitLines(segments, isCommand).flatMap(listSecretPieces);
+  return [...groupedBy(secretPieces, (piece) => piece.segment)].flatMap(([segment, pieces]) => {
+    if (segment.kind !== 'value') return [];
     const secretTexts = new Set(
       pieces.flatMap(({ text, secrets }) =>
         secrets.map(({ start, end }) => text.slice(start, end).trim()),
       ),
     );
     /** Whether each line of a text is one of the secrets that were recognised in this value. */
-    const isHidden = (text: string): boolean =>
+    const isSecretText = (text: string): boolean =>
       text
         .trim()
         .split('\n')
         .every((line) => secretTexts.has(line.trim()));
-    const inputs = listInputs(leaf.inputs).filter(isVariable);
-    // The inputs that stand there as they are. If there are none, the secret was computed, and all inputs count.
-    const verbatim = inputs.filter(({ text }) => isHidden(text));
-    const isComputed = verbatim.length === 0 && isHidden(leaf.text);
+    const inputs = listInputs(segment.inputs).filter(isVariable);
+    // The variables whose own text is the secret, as with `{{ pw }}`. If there are none and the whole value is the
+    // secret, it was computed, as with `{{ pw | b64encode }}`, and all its variables count.
+    const verbatim = inputs.filter(({ text }) => isSecretText(text));
+    const isComputed = verbatim.length === 0 && isSecretText(segment.text);
     return (isComputed ? inputs : verbatim).map((input) => ({
       // The index of an item may differ on the other side, so any index counts.
       keys: pathOf(input).map((key) => (typeof key === 'number' ? null : key)),
       label: unnamedLabel,
     }));
   });
+}
+
+/**
+ * The parts of a line, one for each segment, in which a secret was recognised. A part that only tells a command which
+ * secret to fetch, as in `$(pass show db/{{ name }})`, is left out.
+ */
+function listSecretPieces({ text: line, pieces }: FileLine): readonly Piece[] {
+  const secretPieces: Piece[] = [];
+  let start = 0;
+  for (const piece of pieces) {
+    const end = start + piece.text.length;
+    if (piece.secrets.length > 0 && !namesFetchedSecret(line, { start, end }))
+      secretPieces.push(piece);
+    start = end;
+  }
+  return secretPieces;
 }
 
 /**
@@ -80,8 +92,8 @@ export function listLabelledSecrets(segments: readonly Segment[]): readonly Secr
 }
 
 /**
- * The destination of a file as it may be printed. With `diff: false`, it shows no string that it reads. With
- * `no_log`, only its task is named.
+ * The destination of a file as it may be printed. With `no_log` (`isUnlogged`), only its task is named. With
+ * `diff: false` (`isPrivate`), every string that the destination reads is hidden.
  */
 export function publishPath(
   { path, dest = [], isUnlogged, isPrivate, span }: FileWrite,
@@ -117,7 +129,7 @@ function isVariable({ kind, name }: Input): boolean {
   return (kind === 'string' || kind === 'scalar') && name !== '';
 }
 
-/** Splits a name such as `peers[0].key`. */
+/** Splits a name such as `peers[0].key` into `['peers', 0, 'key']`. A key may be in double quotes. */
 export function pathOf({ name }: Input): Path {
   return Array.from(name.matchAll(/\[(\d+)\]|"(?:[^"\\]|\\.)*"|[^.[\]"]+/g), ([key, index]) =>
     index === undefined ? unquoted(key) : Number(index),

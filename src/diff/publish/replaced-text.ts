@@ -18,7 +18,8 @@ export function createCopyHiders(texts: readonly ReplacedText[]): Both<HideCopie
       texts.filter(({ side, isSuspected }) => !isSuspected || side === key).map(({ text }) => text),
     );
     if (hidden.size === 0) return (text) => text;
-    // `matches` has only the longer texts, so the words of up to three characters are added here.
+    // `textRedactor` finds the longer texts itself, as `matches`. The callback adds the words of up to three
+    // characters, such as `12` in `pin 12`, but not in `1234` or `10.0.0.12`.
     const redact = textRedactor(hidden, (text, matches) => [
       ...matches,
       ...[...text.matchAll(/(?<![\w.])\w{1,3}(?![\w.])/g)].flatMap(({ 0: word, index }) =>

@@ -9,7 +9,9 @@ import { type Hidden, collectSecrets } from './entries/collect-secrets.js';
 import { describeUncomparedTasks } from './entries/unread-changes.js';
 import { wordCalls } from './entries/word-calls.js';
 
-/** Returns a function that words one of `compared`. */
+/**
+ * `compared` has the findings of all inventories. Returns a function that puts the findings of one of them into words.
+ */
 export function openWording(
   compared: readonly Findings[],
 ): (findings: Findings) => WordedComparison {
@@ -18,13 +20,19 @@ export function openWording(
     isSecret: anyOf(secrets.map(({ isSecret }) => isSecret)),
     replacedTexts: secrets.flatMap(({ replacedTexts }) => replacedTexts),
   };
-  return ({ comparison, calls, warnings: aboutPlays }) => {
-    const { uncomparedTasks, warnings = [] } = comparison;
+  return ({ comparison, calls, warnings: playWarnings }) => {
+    const { uncomparedTasks, warnings: inventoryWarnings = [] } = comparison;
+    // Without `calls`, no tasks were compared. If they should have been, one entry says why they were not.
     if (calls === undefined) {
       const tasks = uncomparedTasks ? [describeUncomparedTasks(uncomparedTasks)] : [];
       return { ...comparison, ...hidden, ...noEntries, tasks };
     }
-    const entries = wordCalls(calls, aboutPlays, hidden);
-    return { ...comparison, ...hidden, ...entries, warnings: [...warnings, ...entries.warnings] };
+    const entries = wordCalls(calls, playWarnings, hidden);
+    return {
+      ...comparison,
+      ...hidden,
+      ...entries,
+      warnings: [...inventoryWarnings, ...entries.warnings],
+    };
   };
 }

@@ -1,7 +1,9 @@
 /**
- * Finds the playbooks that must run to bring a change to the hosts, with the affected hosts of each play. A playbook
- * counts if a call or a file in it changes, may change or is added. A removed task affects none, since Ansible undoes
- * nothing. A *stop* is a task or another place of a playbook.
+ * Finds the playbooks that must run to bring a change to the hosts, with the affected hosts of each play. If a template
+ * of the role `nginx` is edited, the result may be `site.yml`, with `web1` and `web2` in the play that has the role.
+ *
+ * A playbook counts if a task or a written file in it changes, may change or is added. A removed task affects none,
+ * since Ansible undoes nothing.
  */
 import { isDeploy } from '../../analysis/catalog/catalog.js';
 import { listPlaybooks } from '../../analysis/file-users/loaded-places.js';
@@ -25,7 +27,7 @@ export const deployPlaybook = 'inventory_script.core.deploy';
 export interface AffectedPlaybook {
   /** Its path, or `deployPlaybook`. */
   readonly path: string;
-  /** All stops of its new side. */
+  /** All places of its new side at which a host may do something, such as its tasks. */
   readonly stops: readonly Stop[];
   /** The affected hosts of each play. Those under `undefined` may be in any play. */
   readonly plays: Map<Play | undefined, Set<string>>;
@@ -33,7 +35,7 @@ export interface AffectedPlaybook {
   readonly needs: Set<string>;
 }
 
-/** `worded` is the review as it is shown. */
+/** `calls` has all that differs in the tasks and files of the hosts. `worded` is the review as it is shown. */
 export function listAffected(
   calls: ComparedCalls,
   worded: WordedComparison,
@@ -58,13 +60,13 @@ export function listAffected(
     }
   };
   const playbooksOf = createPlaybookFinder(calls);
-  const rewritten = new Set(writes.flatMap(({ writes: { new: write } }) => write?.path ?? []));
+  const writtenPaths = new Set(writes.flatMap(({ writes: { new: write } }) => write?.path ?? []));
   for (const difference of listShownDifferences(calls, worded)) {
     const { standIn, host } = difference;
     const { old, new: current } = difference.calls;
-    // A removed call has an effect in two cases: it was *idle*, that is, it only stood for a failure of a task that
-    // would have been skipped, or another task's write of its file takes over.
-    const hasEffect = old?.isIdle === true || old?.files.some(({ path }) => rewritten.has(path));
+    // A removed call has an effect in two cases. It only stood for a failure of a task that is otherwise skipped
+    // (`isIdle`), or another task writes the same file, and that content now takes over.
+    const hasEffect = old?.isIdle === true || old?.files.some(({ path }) => writtenPaths.has(path));
     const call = current ?? (hasEffect ? old : undefined);
     if (call)
       add(playbooksOf(call.step, standIn), current?.step.play, [host], listNeeds(difference));
@@ -73,22 +75,23 @@ export function listAffected(
   for (const { step, key, hosts } of skipped.flatMap(({ doubtful }) => doubtful))
     if (key === 'new') add(playbooksOf(step), step.play, hosts);
   // What was not read or compared may affect any playbook of its hosts.
-  const doubted = listDoubtedHosts(worded);
+  const unreadHosts = listHostsOfUnread(worded);
   for (const { stops, hosts, standIn } of compared.playbooks) {
     const [first] = stops.new;
-    const doubtedHosts = hosts.filter((host) => doubted.has(host) && host !== otherHost);
-    if (first && doubtedHosts.length > 0)
-      add(playbooksOf(first.step, standIn), undefined, doubtedHosts);
+    const affectedHosts = hosts.filter((host) => unreadHosts.has(host) && host !== otherHost);
+    if (first && affectedHosts.length > 0)
+      add(playbooksOf(first.step, standIn), undefined, affectedHosts);
   }
-  // A playbook that others import may not be meant to run alone, so these are affected too.
-  const planned = new Set(compared.catalogs.new.planned.map(({ playbook }) => playbook));
+  const plannedPaths = new Set(compared.catalogs.new.planned.map(({ playbook }) => playbook));
   const { playbooks, isNamed } = sides.new.project();
-  // A playbook that another one imports may not be meant to run alone, so the importing playbook is affected too.
-  // `paths` has a playbook's own path and those of its imports. With `--playbook` (`isNamed`), the user has chosen
-  // already.
-  for (const { path, paths } of playbooks.filter((outer) => !isNamed && planned.has(outer.path)))
-    for (const { plays, needs } of paths.flatMap((inner) =>
-      inner === path ? [] : (affected.get(inner) ?? []),
+  // A playbook that another one imports may not be meant to run alone, so the importing playbook is affected too. With
+  // `--playbook` (`isNamed`), the user has chosen already.
+  // `paths` has a playbook's own path and those of its imports.
+  for (const { path, paths } of playbooks.filter(
+    (outer) => !isNamed && plannedPaths.has(outer.path),
+  ))
+    for (const { plays, needs } of paths.flatMap((imported) =>
+      imported === path ? [] : (affected.get(imported) ?? []),
     ))
       for (const [play, hosts] of plays) add([path], play, hosts, needs);
   return [...affected.values()].filter(
@@ -107,6 +110,7 @@ function listShownDifferences(
   const entries = [...tasks, ...files].filter(({ status }) => !status.startsWith('no longer'));
   if (entries.length === 0) return [];
   if (!areHostsKnown(sides.new)) return compared.differences;
+  // `otherHost` stands for the hosts that the inventory lacks.
   const shownHosts = new Set([otherHost, ...entries.flatMap(({ hosts }) => hosts)]);
   return compared.differences.filter(
     ({ host, calls }) => shownHosts.has(host) || latestOf(calls).keywords.has('delegate_to'),
@@ -114,8 +118,8 @@ function listShownDifferences(
 }
 
 /**
- * Returns a function that gives the playbooks of the new side in which a step of either side counts. `standIn` is set
- * if the step was compared for a made-up host. The step of a service has an empty `playbook`.
+ * Returns a function that gives the playbooks of the new side to which a task (`step`) of either side belongs.
+ * `standIn` is set if the task was compared for a made-up host. A task of a service has an empty `playbook`.
  */
 function createPlaybookFinder({
   sides,
@@ -124,14 +128,14 @@ function createPlaybookFinder({
   const project = sides.new.project();
   // Maps each run of a play, on either side, to the new path of its playbook.
   const playbookByRun = new Map<PlayRun, string>();
-  const played = new Set<Play>();
+  const playsWithHosts = new Set<Play>();
   for (const { stops, standIn } of compared.playbooks) {
     const playbook = stops.new[0]?.step.run.playbook;
     if (standIn !== undefined || !playbook) continue;
     for (const { step } of stops.old) playbookByRun.set(step.run, playbook);
     for (const { step } of stops.new) {
       playbookByRun.set(step.run, step.run.playbook);
-      played.add(step.play);
+      playsWithHosts.add(step.play);
     }
   }
   /** The playbooks that apply the services. */
@@ -147,12 +151,15 @@ function createPlaybookFinder({
     if (standIn === undefined)
       return run.playbook === '' ? listAppliers() : [playbookByRun.get(run) ?? []].flat();
     // A play without hosts runs nowhere, unless `add_host` creates some, or the inventory is not known.
-    const runs = played.has(play) || !areHostsKnown(sides.new);
-    return runs ? listPlaybooks(project, play).map(({ path }) => path) : [];
+    const mayRun = playsWithHosts.has(play) || !areHostsKnown(sides.new);
+    return mayRun ? listPlaybooks(project, play).map(({ path }) => path) : [];
   };
 }
 
-/** The stops of a playbook, with those of the services if it applies them. The services have an empty path. */
+/**
+ * The tasks and other places of a playbook, with those of the services if it applies them. `listCompared('')` gives
+ * those of the services, which have no playbook.
+ */
 function listStopsOf(
   { compared: { playbooks, catalogs } }: ComparedCalls,
   path: string,
@@ -191,7 +198,7 @@ function listNeeds({ switches = [], calls: { new: call } }: Difference): readonl
  * The hosts of what was not read or compared. An entry of `tasks` that is neither a task nor a play stands for such a
  * part. It counts here if it names no playbook, and so may affect any.
  */
-function listDoubtedHosts({ doubts, tasks }: WordedComparison): ReadonlySet<string> {
+function listHostsOfUnread({ doubts, tasks }: WordedComparison): ReadonlySet<string> {
   return new Set([
     ...tasks.flatMap(({ kind, playbooks, hosts }) =>
       kind !== 'task' && kind !== 'play' && playbooks.length === 0 ? hosts : [],

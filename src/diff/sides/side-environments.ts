@@ -1,7 +1,9 @@
 /**
- * Finds the environment of one inventory on each side of `diff`. An environment is the list of sources that Ansible
- * merges for a run. It may differ between the sides, because a change can add or remove a source, or convert it to
- * another format.
+ * Finds the *environment* of one inventory on each side of `diff`: the list of sources that Ansible merges for a run,
+ * as in `-i hosts.ini -i cloud.yml`. The sides may differ, because a change can add or remove a source, or convert it.
+ *
+ * A source is either *ordinary*, in one of Ansible's own formats, or *typed*, an `inventory.yaml` of this tool. An
+ * environment has all its `sources`, and lists the `typed` ones again.
  */
 import { basename, dirname, isAbsolute, join } from 'node:path';
 import { findRoot } from '../../analysis/playbooks/find-playbooks.js';
@@ -90,21 +92,21 @@ export function describeAmbiguity({ cwd }: System, folder: string): GitFailure {
 
 /**
  * For a side on which no inventory was found: gives it the sources of the `other` side, in the format that they have on
- * this one. That is either typed (an `inventory.yaml` of this tool) or ordinary (one of Ansible's own). Undefined if
- * they are typed only on this side.
+ * this side. Undefined if they are typed only on this side.
  */
 export function borrowEnvironment({ system }: Files, other: Environment): Environment | undefined {
   const sources = other.typed.length > 0 ? other.typed : other.sources;
-  const format = findFormat(system, sources);
-  if (format === 'typed' && other.typed.length === 0) return undefined;
-  const typed = format === 'ordinary' ? [] : other.typed;
+  const formatHere = findFormat(system, sources);
+  if (formatHere === 'typed' && other.typed.length === 0) return undefined;
+  const typed = formatHere === 'ordinary' ? [] : other.typed;
   return { ...other, sources: typed.length > 0 ? other.sources : sources, typed };
 }
 
 /**
- * Drops the sources that a side lacks, because the change adds or removes them. A side has no inventory if it lacks
- * all its sources, or a typed one. A source that the command line names beside others, and that neither side has, stays,
- * so that loading it gives an error.
+ * Drops the sources that a side lacks, because the change adds or removes them.
+ * - A side has no inventory if it lacks all its sources, or a typed one.
+ * - A source that neither side has stays if the command line names it, so that loading it gives an error. Otherwise it
+ *   is listed as `missing`.
  */
 export function dropMissingSources(origins: Both<SideOrigin>): Origins {
   // The link that `init --link` makes is replaced by the inventory that it serves.
@@ -117,25 +119,29 @@ export function dropMissingSources(origins: Both<SideOrigin>): Origins {
     // A source that is no absolute path is a list of hosts, such as `web1,web2`.
     !isAbsolute(path) || systemOf(origins[side]).kindOf(path) !== undefined;
   const isNowhere = (path: string): boolean => !existsOn('old', path) && !existsOn('new', path);
-  const isNamed = sideKeys.some((side) => environments[side]?.origin === 'named');
+  const isFromCommandLine = sideKeys.some((side) => environments[side]?.origin === 'named');
   const present = mapBoth(environments, (environment, side): SideOrigin => {
     const exists = (path: string): boolean => existsOn(side, path);
     if (!environment?.sources.some(exists) || !environment.typed.every(exists))
       return { ...origins[side], environment: undefined };
     const sources = environment.sources.filter(
-      (path) => exists(path) || (isNamed && isNowhere(path)),
+      (path) => exists(path) || (isFromCommandLine && isNowhere(path)),
     );
     return { ...origins[side], environment: { ...environment, sources } };
   });
   // If two folders are compared and only one has the inventory, the path in the other folder is no missing source.
   const isOnOneSide = sideKeys.filter((side) => present[side].environment).length === 1;
   const allSources = new Set(sideKeys.flatMap((side) => environments[side]?.sources ?? []));
-  return { ...present, missing: isNamed || isOnOneSide ? [] : [...allSources].filter(isNowhere) };
+  return {
+    ...present,
+    missing: isFromCommandLine || isOnOneSide ? [] : [...allSources].filter(isNowhere),
+  };
 }
 
 /**
- * Finds the root of the project around an environment. Its playbooks are only read when `open` is called. For a nested
- * project that uses the inventory of an outer one, only those within its folder, `borrower`, count.
+ * Finds the root of the project around an environment. Its playbooks are only read when `open` is called. `borrower` is
+ * the folder of a nested project that uses the inventory of an outer project. If it is set, only the playbooks in that
+ * folder count.
  */
 export function locateProject(
   system: System,

@@ -1,8 +1,9 @@
 /**
- * Opens the files that a side of `diff` reads. Such a *snapshot* is a revision, the working tree as Git sees it, or the
- * whole disk. Each has its own analysis, which caches what is read from it.
+ * Opens the files that each side of `diff` reads. Such a *snapshot* is a revision, the working tree as Git sees it, or
+ * the whole disk. If `main` is compared with the working tree, the old snapshot gives `/repo/site.yml` the content that
+ * it has in `main`, and nothing is checked out.
  *
- * A *tree* is a view of the file system that shows the files of one side at their usual paths.
+ * That view of the file system is the snapshot's `tree`. Its `analysis` caches what is read from it.
  */
 import { createAnalysis, openAnalysis, type Analysis } from '../../analysis/analysis.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
@@ -55,6 +56,7 @@ export function inProject({ system }: Machine, project: string): Machine {
   return { system, analysis: openAnalysis(overlay(system, { project })) };
 }
 
+/** The files as they are on the disk, without regard to Git. */
 export function snapshotOfDisk({ analysis }: Machine, kind: SideName['kind'], name = ''): Snapshot {
   const { system } = analysis.files;
   const isExecutable: Snapshot['isExecutable'] = (path) => {
@@ -101,30 +103,31 @@ async function readSnapshots(
   // Both sides share the contents that are fetched from Git.
   const blobs: Blobs = new Map();
   // `asCommitted` shows the working tree as Git would commit it. It is only needed if a side has no commit.
-  const [ignored, isForeign, asCommitted] = await Promise.all([
+  const [ignoreTest, isForeign, asCommitted] = await Promise.all([
     readIgnored(system, repository),
     readForeignToBoth(system, repository),
     commits.old && commits.new ? undefined : openCommitView(disk, repository, blobs),
   ]);
-  if (!ignored.ok) return ignored;
+  if (!ignoreTest.ok) return ignoreTest;
   if (asCommitted?.ok === false) return asCommitted;
-  const [before, after] = await Promise.all(
+  const [oldRevision, newRevision] = await Promise.all(
     [commits.old, commits.new].map(
       async (commit) => commit && (await openRevision(system, repository, commit, blobs)),
     ),
   );
-  if (before?.ok === false) return before;
-  if (after?.ok === false) return after;
-  const revisions = [before, after].flatMap((opened) => opened?.value ?? []);
+  if (oldRevision?.ok === false) return oldRevision;
+  if (newRevision?.ok === false) return newRevision;
+  const revisions = [oldRevision, newRevision].flatMap((opened) => opened?.value ?? []);
   // The files of `-e @FILE` come from the disk: all of them for the working tree, and the untracked ones for a revision.
   const untrackedExtraFiles = await listUntrackedExtraFiles(files, revisions);
-  // There is no test if Git ignores nothing.
-  const ignoresFiles = ignored.value !== undefined;
-  const isIgnored = ignored.value ?? never;
+  // The value of `ignoreTest` is undefined if Git ignores nothing.
+  const ignoresFiles = ignoreTest.value !== undefined;
+  const isIgnored = ignoreTest.value ?? never;
   const workTree = asCommitted?.value.system ?? disk;
   const ofDisk = snapshotOfDisk(machine, 'working tree');
   // Both arguments are undefined for the working tree.
   const toSnapshot = (revision: RevisionTree | undefined, commit: Commit | undefined): Snapshot => {
+    // In the working tree, the executable bit counts only if Git trusts the modes of files.
     const isExecutable =
       revision?.isExecutable ??
       (asCommitted?.value.trustsModes ? ofDisk.isExecutable : () => undefined);
@@ -145,14 +148,14 @@ async function readSnapshots(
     };
   };
   return ok({
-    old: toSnapshot(before?.value, commits.old),
-    new: toSnapshot(after?.value, commits.new),
+    old: toSnapshot(oldRevision?.value, commits.old),
+    new: toSnapshot(newRevision?.value, commits.new),
   });
 }
 
 /**
- * Returns the test for `isForeign`. If a submodule is compared, for example, the project around it is not foreign
- * either.
+ * Returns a test for the paths that belong neither to the compared repository nor to that of the working directory. The
+ * two differ if, for example, a submodule is compared from the project around it.
  */
 async function readForeignToBoth(system: System, compared: Repository): Promise<ForeignTest> {
   const isForeign = await readForeign(system, compared);

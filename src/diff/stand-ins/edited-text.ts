@@ -1,7 +1,10 @@
 /**
  * Reads from the text of the changed files which roles and variables a change edits, and which names the edited parts
- * read. Nothing is evaluated, because this runs before there are hosts: it helps to choose the made-up hosts for an
- * inventory that cannot be read.
+ * read. If a task in `roles/app` gains `when: use_tls`, the role `app` is edited, and `use_tls` is a name in a changed
+ * condition.
+ *
+ * Nothing is evaluated, because this runs before there are hosts: it helps to choose the made-up hosts for an inventory
+ * that cannot be read.
  */
 import { basename } from 'node:path';
 import { pushAll } from '../../base/data/arrays.js';
@@ -38,6 +41,10 @@ export interface EditedText {
   readonly conditionWords: ReadonlySet<string>;
 }
 
+/**
+ * `inGit` are the paths that Git shows as changed. `owners` are the groups and hosts that have variables, with their
+ * files in `group_vars` and `host_vars`.
+ */
 export function readEditedText(
   sides: Both<PlaySide>,
   inGit: readonly string[],
@@ -97,14 +104,17 @@ function listEditedConditions(edited: Both<readonly PlacedUnit[]>): readonly str
   // The leaf in the scope `module` has the name of the task's module as its key. A block or play has none.
   const moduleOf = ({ kind, leaves }: PlacedUnit): string =>
     leaves.find(({ scope }) => scope === 'module')?.keys[0] ?? kind;
+  // `spell` gives the text of a condition in a normal form.
   const listWhen = ({ leaves }: PlacedUnit): readonly string[] =>
     leaves.filter(({ role, keys }) => role === 'condition' && keys[0] === 'when').map(spell);
   const byModule = mapBoth(edited, (units) => groupedBy(units, moduleOf));
   return sideKeys.flatMap((key) =>
     [...byModule[key]].flatMap(([module, units]) => {
-      const others = byModule[otherOf(key)].get(module);
-      const kept = new Set(others?.flatMap(listWhen));
-      return others ? units.flatMap(listWhen).filter((when) => !kept.has(when)) : [];
+      const counterparts = byModule[otherOf(key)].get(module);
+      const whenOfCounterparts = new Set(counterparts?.flatMap(listWhen));
+      return counterparts
+        ? units.flatMap(listWhen).filter((when) => !whenOfCounterparts.has(when))
+        : [];
     }),
   );
 }
@@ -119,9 +129,11 @@ function listEditedLines(
     (path, key) => readSource(sides[key].files, path)?.text.split('\n') ?? [],
   );
   return sideKeys.flatMap((key) => {
-    const others = new Set(lines[otherOf(key)]);
+    const otherLines = new Set(lines[otherOf(key)]);
     return lines[key].flatMap((line, index) =>
-      others.has(line) ? [] : { line, isNextEdited: !others.has(lines[key][index + 1] ?? line) },
+      otherLines.has(line)
+        ? []
+        : { line, isNextEdited: !otherLines.has(lines[key][index + 1] ?? line) },
     );
   });
 }

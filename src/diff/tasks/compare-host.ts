@@ -1,8 +1,16 @@
 /**
- * Compares the calls that one host makes in one playbook. The two sides of the playbook are lined up in *rows*, mostly
- * one for each task, and an edited task has one row on each side. A *call* is one use of a module, so a loop makes
- * several in its row. The calls of all rows that differ are paired with each other, and each pair that differs, has
- * moved or may differ is a `Difference`.
+ * Finds what one host does differently in one playbook. It compares *calls*: a call is one use of a module with its
+ * evaluated arguments, so a task with a loop makes several.
+ *
+ * The two sides of the playbook come lined up in *rows*. An unedited task has one row for both sides, and an edited
+ * task has one row on each side:
+ *
+ *     row 0    old: apt name={{ pkg }}    new: apt name={{ pkg }}    the calls differ if `pkg` has changed
+ *     row 1    old: copy mode=0644
+ *     row 2                               new: copy mode=0600
+ *
+ * The calls that differ are paired, also across rows, such as 1 and 2. Each pair that differs, has moved or may differ
+ * gives a `Difference`.
  */
 import { type Both, mapBoth, sideKeys } from '../model/both.js';
 import type { Call } from '../../analysis/catalog/model.js';
@@ -31,6 +39,7 @@ export function compareHost(
   const { comparer, rows, result } = playbook;
   const byRow = evaluateRows(playbook, host, wanted);
   const isSameCall = (old: Call, current: Call): boolean => comparer.isSame({ old, new: current });
+  // A row with the same calls on both sides pairs them in order. The calls of the `changedRows` are yet to be paired.
   const equal: CallPair[] = [];
   const unequal: Both<PlacedCall[]> = { old: [], new: [] };
   const changedRows = new Set<number>();
@@ -43,8 +52,8 @@ export function compareHost(
       for (const key of sideKeys) pushAll(unequal[key], calls[key]);
     }
   }
-  // `withoutIdleRefusals` drops the calls that exist only because the newest Ansible refuses a false condition on both
-  // sides.
+  // The newest Ansible refuses a `when` that is no boolean. If both sides have such a condition, `withoutIdleRefusals`
+  // drops the calls that an older Ansible would skip.
   const pairs = withoutIdleRefusals(pairCalls(comparer, unequal));
   // Calls that are paired across two rows belong to an edited or moved task. `displaced` collects them for all hosts.
   for (const pair of pairs.filter(isOnBothSides))
@@ -60,10 +69,12 @@ export function compareHost(
   const differences = [...pairs, ...equal].flatMap((pair): Difference | [] => {
     const difference = { ...toDifference(playbook, host, pair), hasMoved: judgeMove(pair) };
     const { calls, causes } = difference;
+    // A new call that may fail is noted for the search for failures.
     noteFaultyCall(playbook, pair, difference);
-    // Equal calls are reported only if they have *suspects*: changed variables or files that an unevaluated part may
-    // read.
+    // Equal calls are reported only if they have `suspects`: changed variables or files that an unevaluated part of the
+    // call, such as an encrypted template, may read.
     if (isOnBothSides(calls) && difference.hasMoved === 'no' && comparer.isSame(calls)) {
+      // Equal calls in two rows come from a task that is only written differently.
       if (pair.old?.row !== pair.new?.row) result.rewritten.set(calls.new.step.node, calls);
       const suspects = findSuspects(playbook, calls, host, causes);
       return suspects.length === 0 || isIdleHandler(playbook, host, pair)
@@ -74,8 +85,10 @@ export function compareHost(
     if (isIdleHandler(playbook, host, pair)) return keepIfSwitched(playbook, difference);
     return {
       ...difference,
+      // A file that one side cannot read may be the only reason for the difference.
       hiddenBy: playbook.hiddenFiles.findFile(causes),
       findOldStep: () => findOldStep(playbook, host, pair),
+      // For a call that only one side makes, this adds the reason, for example that its whole role is added.
       ...explainLoneCall(calls),
     };
   });
@@ -91,6 +104,8 @@ export function compareHost(
   ];
 }
 
+type EvaluatedRow = readonly [row: number, calls: Both<readonly Call[]>];
+
 /**
  * Gives the calls of each row, until the limit on the work is reached. The rows that only one side has are evaluated
  * first. If the limit cuts these short, the result is empty, since a call may have moved from one such row to another.
@@ -99,10 +114,10 @@ function evaluateRows(
   playbook: PlaybookComparison,
   host: string,
   wanted: readonly number[],
-): readonly (readonly [row: number, calls: Both<readonly Call[]>])[] {
+): readonly EvaluatedRow[] {
   const isShared = (row: number): boolean => isOnBothSides(itemAt(playbook.rows, row));
   const unshared = wanted.filter((row) => !isShared(row));
-  const evaluated: [number, Both<readonly Call[]>][] = [];
+  const evaluated: EvaluatedRow[] = [];
   for (const row of [...unshared, ...wanted.filter(isShared)]) {
     if (!playbook.mayEvaluate(latestOf(itemAt(playbook.rows, row)).step, host)) break;
     evaluated.push([row, listCallsInRow(playbook, row, host)]);
@@ -113,8 +128,7 @@ function evaluateRows(
 }
 
 /**
- * Evaluates both sides of a row for a host. It counts that work, and notes the calls in `result.reached` if a cause
- * reaches the row. A renamed host has its former name on the old side.
+ * Evaluates both sides of a row for a host, and counts that work. A renamed host has its former name on the old side.
  */
 function listCallsInRow(
   playbook: PlaybookComparison,
@@ -127,6 +141,8 @@ function listCallsInRow(
     const calls = stop ? listCallsAt(catalogs[key], stop, host) : [];
     for (const call of calls) result.work.count(call, host);
     if (calls.length === 0) result.work.countSkip();
+    // `result.reached` keeps the calls of each task that the change may reach. A `gap` is a role or file that was not
+    // read. A call that `isIdle` only stands for a failure of a task that would be skipped.
     if (stop && stop.kind !== 'gap' && causesAt(playbook, row, host) !== noCauses)
       memo(result.reached[key], stop.step, () => new Map()).set(
         host,

@@ -1,6 +1,9 @@
 /**
- * Compares the old and the new version of one file such as `requirements.yml`. Entries are paired by their type and
- * name. The result tells the changed versions from all other edits of the file.
+ * Compares the old and the new version of one file such as `requirements.yml`, and tells the changed versions from all
+ * other edits. Entries are paired by their type and name. This entry is *bumped*:
+ *
+ *     old:  - { name: geerlingguy.nginx, version: 3.1.0 }
+ *     new:  - { name: geerlingguy.nginx, version: 3.2.0 }
  */
 import { stringsIn } from '../../analysis/playbooks/fields.js';
 import {
@@ -40,28 +43,31 @@ export function pairRequirements(roots: Both<Node>): PairedRequirements {
       return old === undefined || isSame ? [] : { old, new: current };
     }),
   );
-  const rest = mapBoth(roots, (root, side) =>
+  const withoutBumps = mapBoth(roots, (root, side) =>
     omitVersions(root, new Set(bumped.map((pair) => pair[side].node))),
   );
   const hasOtherLogin = bumped.some((pair) => listLogins(pair.old) !== listLogins(pair.new));
   const lone = mapBoth(byName, (entries, side) =>
     [...entries].flatMap(([key, [{ name }]]) => (byName[otherOf(side)].has(key) ? [] : name)),
   );
-  return { bumped, lone, hasOtherEdits: hasOtherLogin || !isSameInOrder(rest.old, rest.new) };
+  return {
+    bumped,
+    lone,
+    hasOtherEdits: hasOtherLogin || !isSameInOrder(withoutBumps.old, withoutBumps.new),
+  };
 }
 
-/** The credentials in the URLs of an entry, which its `source` lacks. */
+/** The credentials in the URLs of an entry, such as `https://user:token@`. Its `source` does not include them. */
 function listLogins({ node }: Requirement): string {
   return stringsIn([node])
     .map((text) => text.slice(0, text.lastIndexOf('@') + 1))
     .join('');
 }
 
-/** The file without the names, sources and versions of these entries. */
+/** The file without the names, sources and versions of the `bumped` entries. */
 function omitVersions(root: Node, bumped: ReadonlySet<Node>): Node {
   const fromEntry = (node: Node): Node => {
     if (!bumped.has(node)) return node;
-
     return {
       ...spanOf(node),
       kind: 'map',
@@ -69,5 +75,6 @@ function omitVersions(root: Node, bumped: ReadonlySet<Node>): Node {
     };
   };
   const fromList = (list: Node): Node => mapParts(list, fromEntry);
+  // The file is a map with the lists `roles` and `collections`, or just a list of roles.
   return root.kind === 'map' ? mapParts(root, fromList) : fromList(root);
 }

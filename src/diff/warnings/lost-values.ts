@@ -1,7 +1,11 @@
 /**
- * Finds the variables that some hosts lose while others keep them, as when a change deletes a default that one host
- * overrides. A task that reads such a variable normally is a failure. If a missing role or an unread file may still set
- * the name, it is only a warning, which this file gives.
+ * Warns of a variable that a task needs, and that some hosts lose while others keep it:
+ *
+ *     port: 80      # in group_vars/all.yml, which the change deletes
+ *     port: 81      # in host_vars/web1.yml, so all hosts but `web1` lose `port`
+ *
+ * A task that reads the lost variable is normally reported as a failure. The warning is for the remaining case, in
+ * which a missing role or an unread file may still set the name.
  */
 import { listOpenInputs } from '../../analysis/catalog/compared-calls.js';
 import type { Call } from '../../analysis/catalog/model.js';
@@ -24,6 +28,7 @@ import type { Difference } from '../tasks/differences.js';
 import { isIntended, listUnseenOnSide, toNameWarning } from './name-warning.js';
 import { encloses } from '../../base/source/ranges.js';
 
+/** One warning for each lost name. `differences` are the calls of modules that differ, each on one host. */
 export function listLostValues(
   sides: Both<PlaySide>,
   differences: readonly Difference[],
@@ -33,8 +38,8 @@ export function listLostValues(
   const hasSetter = oncePerKey((name) => listSetters(toNameScope(sides.new), name).length > 0);
   for (const difference of differences) {
     const call = difference.calls.new;
-    // A failure is reported as such. A call of a made-up host (`standIn`), or one that needs `-e` (`switches`), may
-    // never run.
+    // A failure has its own report. A call may never run if its host is made up (`standIn`), or if it needs a variable
+    // from `-e` (`switches`).
     if (call === undefined || difference.failure || difference.standIn || difference.switches)
       continue;
     for (const name of listNeededNames(call))
@@ -50,13 +55,14 @@ export function listLostValues(
  */
 export const listNeededNames = oncePerObject((call: Call): readonly string[] => {
   if (hasNeverTag(call)) return [];
-  // The *open inputs* are what the unevaluated parts of the call depend on. `isGiven` is true for Ansible's own names.
+  // `listOpenInputs` gives what the unevaluated parts of the call read. `isGiven` is true for Ansible's own names.
   return listUnset(listOpenInputs(call)).filter(
     (name) =>
       !isGiven(name) && call.conditions.every(({ inputs }) => listUnset(inputs).includes(name)),
   );
 });
 
+/** The names among the inputs that nothing visible sets. */
 function listUnset(inputs: Inputs): readonly string[] {
   return listInputs(inputs).flatMap(({ kind, name }) => (kind === 'unset' ? name : []));
 }
@@ -66,7 +72,8 @@ function listUnset(inputs: Inputs): readonly string[] {
  * `host_vars` does not count: it may well set the name there, as other hosts do in plain text.
  */
 function isLostOnHost({ host, findOldStep }: Difference, { step }: Call, name: string): boolean {
-  // A guest is a made-up host. `findOldStep` gives the place at which to look up the variables of the old side.
+  // The variables of the old side are looked up at `oldStep`, the matching place in its playbook. A made-up host
+  // (`isGuest`) is not judged.
   const oldStep = isGuest(step, host) ? undefined : findOldStep?.();
   const { project } = step.run.interpreter;
   return (
@@ -77,14 +84,16 @@ function isLostOnHost({ host, findOldStep }: Difference, { step }: Call, name: s
   );
 }
 
+/** The warning points to the read of the name within the task, or else to the whole task. */
 function toWarning(sides: Both<PlaySide>, name: string, { span }: Call): GateWarning | undefined {
+  // The name may be undefined on purpose, as when the project passes it with `-e`.
   if (isIntended(sides, name, span)) return undefined;
-  const unseen = listUnseenOnSide(sides.new, name, span);
+  const unseenSetters = listUnseenOnSide(sides.new, name, span);
   // There is no warning if something that cannot be read, such as a vault, probably sets the name.
-  if (unseen.some(({ isLikely }) => isLikely)) return undefined;
+  if (unseenSetters.some(({ isLikely }) => isLikely)) return undefined;
   const { project, sources } = toNameScope(sides.new);
   const read = findReads(project, name, sources).find((candidate) =>
     encloses(span, candidate.span),
   );
-  return toNameWarning(name, read?.span ?? span, unseen, true);
+  return toNameWarning(name, read?.span ?? span, unseenSetters, true);
 }

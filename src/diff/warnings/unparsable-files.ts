@@ -1,10 +1,10 @@
 /**
- * Finds a YAML or JSON file that a task writes to a host, and that could be parsed before a change but not after it.
- * The warning quotes no content.
+ * Warns of a YAML or JSON file that a task writes to a host, and that could be parsed before a change but not after it,
+ * as when a template of `config.json` loses a comma. The warning quotes no content.
  *
- * A *hole*, which is a value that only a run knows, must not be the cause. One that follows other text in an unedited
- * line, as in `address: ⟦ip⟧`, is tried with several values. Any other may stand for whole lines, so only a syntax
- * error above it counts.
+ * The content may have *holes*, values that only a run knows, and these must not be taken for the error:
+ * - A hole that follows other text in an unedited line, as in `address: {{ ip }}`, is tried with several values.
+ * - Any other hole may stand for whole lines, so only a syntax error above it counts.
  */
 import type { FileWrite, Segment } from '../../analysis/host-files/model.js';
 import { memo } from '../../base/data/memo.js';
@@ -29,8 +29,10 @@ export function listUnparsableFiles(
     const { old, new: current } = writes;
     if (!old || !current) continue;
     const origin = current.source ?? keyOfPosition(current.span);
-    const partners = memo(checked, current, () => new Set());
-    if (warnings.has(origin) || !addIfNew(partners, old) || !breaksFile(old, current)) continue;
+    const checkedOldWrites = memo(checked, current, () => new Set());
+    // `addIfNew` notes the pair, and is false if it was checked before.
+    if (warnings.has(origin) || !addIfNew(checkedOldWrites, old) || !breaksFile(old, current))
+      continue;
     const template =
       current.source === undefined ? undefined : sides.new.files.read(current.source);
     const span = template?.ok ? startOf(template.value) : spanOf(current.span);
@@ -58,8 +60,8 @@ const foreignTemplate = /\{\{|\{%|<%/;
 export function breaksFile(old: FileWrite, current: FileWrite): boolean {
   const findFault = chooseSyntax(current.path);
   if (findFault === undefined) return false;
-  const before = sketch(old);
-  const after = sketch(current);
+  const before = markUnknowns(old);
+  const after = markUnknowns(current);
   if (before === undefined || after === undefined) return false;
   const fill = (text: string, filling: string): string =>
     text.replaceAll(marks, (mark) => (mark === hole ? filling : ''));
@@ -71,22 +73,24 @@ export function breaksFile(old: FileWrite, current: FileWrite): boolean {
     if (offset === undefined || foreignTemplate.test(lineAt(text, offset))) return false;
     return certainPart === after || offset < fill(certainPart, filling).length;
   };
-  const tried = (before + after).includes(hole) ? fillings : [''];
+  const triedFillings = (before + after).includes(hole) ? fillings : [''];
   return (
-    tried.every(isBroken) && tried.some((filling) => findFault(fill(before, filling)) === undefined)
+    triedFillings.every(isBroken) &&
+    triedFillings.some((filling) => findFault(fill(before, filling)) === undefined)
   );
 }
 
 /** The content with a mark for each unknown part. Undefined if it was not rendered. */
-function sketch({ content }: FileWrite): string | undefined {
+function markUnknowns({ content }: FileWrite): string | undefined {
   if (content.kind !== 'text' && content.kind !== 'copy') return undefined;
-  return content.segments.map(sketchSegment).join('');
+  return content.segments.map(markSegment).join('');
 }
 
-function sketchSegment(segment: Segment): string {
+/** Of an `if` or `for` that only a run decides, the first branch is taken. */
+function markSegment(segment: Segment): string {
   if ('text' in segment) return segment.text;
   if (segment.kind === 'hole') return hole;
-  return openBlock + (segment.branches[0]?.segments ?? []).map(sketchSegment).join('');
+  return openBlock + (segment.branches[0]?.segments ?? []).map(markSegment).join('');
 }
 
 /**

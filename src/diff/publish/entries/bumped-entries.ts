@@ -1,8 +1,10 @@
 /**
- * Turns the changes in a *bumped* role into "may change". A role or collection is bumped if `requirements.yml` asks
- * for another version of it. Only one version is installed, and both sides have read that, so a side may show values
- * that no host ever has. That also holds for the roles that the bumped one brings in, and for any task whose old
- * value is one of its defaults.
+ * Turns the changes in a *bumped* role into "may change". A role or collection is bumped if `requirements.yml` asks for
+ * another version of it, as when `version: 1.0` becomes `2.0`.
+ *
+ * Only one version is installed, and both sides have read that one. If it is 2.0, the old side shows the defaults of
+ * 2.0, which no host has had. The same doubt holds for the roles that the bumped role brings in, and for any task whose
+ * old value is one of its defaults.
  */
 import { findReceiver } from '../../../analysis/catalog/files-of-hosts.js';
 import type { Call } from '../../../analysis/catalog/model.js';
@@ -28,8 +30,8 @@ interface Entries {
 }
 
 /**
- * Gives the entries again, with "may change" for those that a bump touches. `origins` resolves the `causes` of a
- * difference into the changed variables and files.
+ * Gives the entries again, with "may change" for those that a bump touches. `differences` are the compared tasks from
+ * which the entries were made. `origins` names the changed variables and files that each of them reads.
  */
 export function doubtBumped(
   entries: Entries,
@@ -38,7 +40,7 @@ export function doubtBumped(
   origins: Origins,
 ): Entries {
   if (bumps.length === 0) return entries;
-  const byPlace = indexPlaces(differences, bumps, origins);
+  const byPlace = indexBumpsByPlace(differences, bumps, origins);
   // Some hosts may reach a task through the bumped role, and others without it, so an entry may be split.
   const split = <Entry extends FileChange | CallChange>(
     entry: Entry,
@@ -47,10 +49,10 @@ export function doubtBumped(
     const byHost = byPlace.get(keyOfSpan(entry.span));
     if (byHost === undefined) return [entry];
     // An entry without hosts belongs to a play that was compared for the made-up `otherHost`.
-    const all = entry.hosts.length === 0 ? [otherHost] : entry.hosts;
+    const comparedHosts = entry.hosts.length === 0 ? [otherHost] : entry.hosts;
     return Array.from(
       // `null` is the group of the hosts that get to the task through no bump.
-      groupedBy(all, (host) => byHost.get(host) ?? null),
+      groupedBy(comparedHosts, (host) => byHost.get(host) ?? null),
       ([change, hosts]) => {
         const part = { ...entry, hosts: hosts.filter((host) => host !== otherHost) };
         return change === null || isRealFailure(entry, change) ? part : doubt(part, change);
@@ -63,13 +65,13 @@ export function doubtBumped(
   };
 }
 
-/** A failure depends only on the new side, so it is certain if the installed version is the new one. */
+/** A failure depends only on the new side, so it is certain if the installed `copy` has the new version. */
 function isRealFailure({ status }: FileChange | CallChange, { copy }: VersionChange): boolean {
   return status === 'fails' && copy.kind === 'installed' && copy.fits === 'new';
 }
 
 /** Maps the place of a task, and then a host, to the bump through which the host gets there. */
-function indexPlaces(
+function indexBumpsByPlace(
   differences: readonly Difference[],
   bumps: readonly Bump[],
   origins: Origins,
@@ -77,29 +79,28 @@ function indexPlaces(
   const byFolder = new Map(
     bumps.flatMap(({ change, folders }) => folders.map((path) => [path, change])),
   );
+  /** The first bump whose folder holds one of the paths. */
   const findBump = ({ run }: Step, paths: readonly string[]): VersionChange | undefined =>
     paths
       .flatMap((path) => pathAndParents(run.interpreter.project.files.system.realPath(path)))
       .flatMap((folder) => byFolder.get(folder) ?? [])[0];
-  /**
-   * The bump whose folder holds the play of a step (a task, or the start of a play or role), or a role on the way to
-   * that step.
-   */
-  const findEnclosing = oncePerObject((step: Step) =>
+  /** The bump that holds the play of a task, the task's role (`use`), or a role that leads to it (`parents`). */
+  const findBumpAround = oncePerObject((step: Step) =>
     findBump(step, [
       step.play.node.source.path,
       ...[...step.parents, step.use ?? []].flat().map(({ role }) => role.path),
     ]),
   );
   /** The bump whose folder gives a changed variable its old value, unless the old version is the installed one. */
-  const findInOldValues = ({
+  const findBumpOfOldValues = ({
     host,
     calls,
     causes,
     failure,
     suspects,
   }: Difference): VersionChange | undefined => {
-    // Only a call that really differs shows old values. With `suspects`, it looks the same and only has an unread part.
+    // Old values are shown only for a task that runs on both sides and really differs. With `suspects`, it looks the
+    // same, and only has an unread part that may differ.
     if (!calls.old || !calls.new || failure || suspects) return undefined;
     const { step } = calls.old;
     const paths = origins
@@ -115,8 +116,8 @@ function indexPlaces(
     const hostsAt = (span: Span): Map<string, VersionChange> =>
       memo(byPlace, keyOfSpan(span), () => new Map());
     hostsAt(call.span).set(host, change);
-    // The entry of a file names the host that receives it. That may be the target of `delegate_to`, or `localhost` for
-    // it.
+    // The entry of a file names the host that receives it, which is the target of `delegate_to` if there is one.
+    // `findReceiver` adds `localhost` for a target that is another name of the controller.
     for (const write of call.files)
       hostsAt(write.span)
         .set(write.target ?? host, change)
@@ -124,7 +125,7 @@ function indexPlaces(
   };
   for (const difference of byFolder.size === 0 ? [] : differences)
     for (const call of listPresent(difference.calls)) {
-      const change = findEnclosing(call.step) ?? findInOldValues(difference);
+      const change = findBumpAround(call.step) ?? findBumpOfOldValues(difference);
       if (change !== undefined) add(call, difference.host, change);
     }
   return byPlace;
@@ -148,15 +149,19 @@ function withoutUnreadValues(
   change: VersionChange,
 ): readonly ChangeLine[] {
   if (hasReadOld(change)) return lines;
-  return lines
-    .filter(({ sign }) => sign !== '-')
-    .map((shown) =>
-      shown.newText === undefined ? shown : { sign: '+', text: shown.newText, key: shown.key },
-    );
+  return (
+    lines
+      .filter(({ sign }) => sign !== '-')
+      // A line such as `state  present → latest` becomes an added line with only the new value.
+      .map((shown) =>
+        shown.newText === undefined ? shown : { sign: '+', text: shown.newText, key: shown.key },
+      )
+  );
 }
 
 function doubtFile(file: FileChange, change: VersionChange): FileChange {
-  // Remarks such as `mode 0644 → 0600` have old values too.
+  // Remarks such as `mode 0644 → 0600` have old values too, so they stay only if the old version was read, or if they
+  // explain a failure.
   const keepsRemarks = file.status === 'fails' || (file.status !== 'added' && hasReadOld(change));
   const remarks = [...(keepsRemarks ? file.remarks : []), explain(file, change)];
   const lines = withoutUnreadValues(file.lines, change);
@@ -165,6 +170,7 @@ function doubtFile(file: FileChange, change: VersionChange): FileChange {
 
 function doubtTask(task: CallChange, change: VersionChange): CallChange {
   const { reason, isOfRole } = task;
+  // An entry that already says why it only may change keeps its words.
   if (task.status === 'may change' && reason !== undefined) return { ...task, bumped: change.name };
   // Without their arguments, the tasks of a role that starts or stops running share one line.
   const isWholeRole = isOfRole === true && startsOrStops(task);

@@ -1,7 +1,11 @@
 /**
- * Describes what changes in one file on a host. It gets the old and the new *write* of a destination, and gives a
- * status, the changed lines, and remarks such as "mode 0644 → 0600". A *hole* is a part of the content that only a
- * run knows; if only holes may differ, the status is "may change".
+ * Describes what changes in one file on a host. It gets what a task such as `template` writes there on each side (a
+ * `FileWrite`), and gives a status, remarks and the changed lines:
+ *
+ *     { status: 'changed', remarks: ['mode 0644 → 0600'], lines: [the removed and the added lines] }
+ *
+ * A content is a list of `segments`: text, known values, and *holes*, the parts that only a run knows, such as
+ * `{{ ansible_hostname }}`. If only holes may differ, the status is "may change".
  */
 import { describeSourceFault } from '../../../analysis/catalog/faults/describe-fault.js';
 import { oncePerObject, memo } from '../../../base/data/memo.js';
@@ -53,26 +57,27 @@ export function describeChange(
     return withoutLines('fails', [
       `${formatLocation(content.span ?? current.span)}: ${describeSourceFault(content)}`,
     ]);
-  // `withHoles` is set if a content fails only for undefined names. If both sides lacked the same names, `pairFiles`
-  // would have turned them into holes, so here the names differ.
+  // Both sides fail only for undefined names (`withHoles`). The new side lacks a further name, since `pairFiles` would
+  // otherwise have turned the undefined names into holes.
   if ([old?.content, content].every((version) => version?.kind === 'fails' && version.withHoles))
     return withoutLines('fails', ['it now reads another name that is not defined']);
   if (old === undefined) return withoutLines('added', describeSize(content));
   const writes = { old, new: current };
-  const ofContent = compareContents(writes, tools);
-  const all = [
-    ofContent,
+  const contentAspect = compareContents(writes, tools);
+  const aspects = [
+    contentAspect,
     ...compareAttributes(writes, tools),
     ...compareConditions(writes, tools.digests),
-    ...compareNotes(writes, ofContent !== undefined),
+    ...compareNotes(writes, contentAspect !== undefined),
   ].filter((part) => part !== undefined);
-  if (all.length === 0) return undefined;
+  if (aspects.length === 0) return undefined;
   const isCertain =
-    all.some(({ status }) => status === 'changed') && !all.some(({ isOfWriting }) => isOfWriting);
+    aspects.some(({ status }) => status === 'changed') &&
+    !aspects.some(({ isOfWriting }) => isOfWriting);
   return {
     status: isCertain ? 'changed' : 'may change',
-    remarks: all.flatMap(({ remarks }) => remarks),
-    lines: ofContent?.lines ?? [],
+    remarks: aspects.flatMap(({ remarks }) => remarks),
+    lines: contentAspect?.lines ?? [],
   };
 }
 
@@ -85,12 +90,12 @@ export function withoutLines(
 }
 
 /** One aspect of the change, such as the content or the mode. */
-interface Finding extends Description {
-  /** True if it is about whether or where the file is written. */
+interface Aspect extends Description {
+  /** True if it is about whether or where the file is written. No change of the file is then certain. */
   readonly isOfWriting?: boolean;
 }
 
-function remark(status: Description['status'], text: string): Finding {
+function remark(status: Description['status'], text: string): Aspect {
   return withoutLines(status, [text]);
 }
 
@@ -98,7 +103,7 @@ function remark(status: Description['status'], text: string): Finding {
  * The *notes* of a content are sentences that say why a play may write something else. A note that only one side has
  * makes the file "may change". The other notes are printed only if the content `hasChanged`.
  */
-function compareNotes(writes: Both<FileWrite>, hasChanged: boolean): readonly Finding[] {
+function compareNotes(writes: Both<FileWrite>, hasChanged: boolean): readonly Aspect[] {
   const { old, new: current } = mapBoth(writes, ({ content }) =>
     'segments' in content ? (content.notes ?? []) : [],
   );
@@ -109,6 +114,7 @@ function compareNotes(writes: Both<FileWrite>, hasChanged: boolean): readonly Fi
     );
 }
 
+/** The number of lines of an added file, unless nothing of its content is known. */
 function describeSize(content: Content): readonly string[] {
   const segments = 'segments' in content ? content.segments : [];
   return segments.every(({ kind }) => kind === 'hole')
@@ -116,18 +122,21 @@ function describeSize(content: Content): readonly string[] {
     : [counted(splitLines(segments).length, 'line')];
 }
 
-const findings = oncePerObject((_tools: Tools) =>
-  oncePerObject((_old: Content) => new Map<Content, Finding | undefined>()),
+/** The cache of `compareContents`: by the tools, then by the old content, then by the new one. */
+const aspectsByContents = oncePerObject((_tools: Tools) =>
+  oncePerObject((_old: Content) => new Map<Content, Aspect | undefined>()),
 );
 
 /**
  * The result is cached, since many hosts may have the same pair of contents. A hidden content bypasses the cache,
  * whose key lacks the destination.
  */
-export function compareContents(writes: Both<FileWrite>, tools: Tools): Finding | undefined {
+export function compareContents(writes: Both<FileWrite>, tools: Tools): Aspect | undefined {
   const { old, new: current } = writes;
   if (hidesContent(old) || hidesContent(current)) return describeContents(writes, tools);
-  return memo(findings(tools)(old.content), current.content, () => describeContents(writes, tools));
+  return memo(aspectsByContents(tools)(old.content), current.content, () =>
+    describeContents(writes, tools),
+  );
 }
 
 function hidesContent({ isPrivate, path }: FileWrite): boolean {
@@ -151,12 +160,13 @@ function hidesCopy({ content }: FileWrite, { isSecret }: Tools): boolean {
 
 const maxCopied = 100_000;
 
-function describeContents(writes: Both<FileWrite>, tools: Tools): Finding | undefined {
+/** Undefined if the contents are the same. A content without `segments` fails, or lacks its source. */
+function describeContents(writes: Both<FileWrite>, tools: Tools): Aspect | undefined {
   const { digests } = tools;
   const { old, new: current } = mapBoth(writes, ({ content }) => content);
-  const texts = mapBoth(writes, ({ content }) => digests.ofContent(content));
+  const digestOf = mapBoth(writes, ({ content }) => digests.ofContent(content));
   // A source that Git ignores is missing in every revision, and not rendered in the working tree. That is no change.
-  if (texts.old === texts.new || (old.kind === 'missing' && current.kind === 'not rendered'))
+  if (digestOf.old === digestOf.new || (old.kind === 'missing' && current.kind === 'not rendered'))
     return undefined;
   if (!('segments' in current))
     return remark('may change', `not compared, since it fails on both sides: ${current.message}`);
@@ -168,15 +178,16 @@ function describeContents(writes: Both<FileWrite>, tools: Tools): Finding | unde
   const unrendered = [current, old].find(({ kind }) => kind === 'not rendered');
   if (unrendered !== undefined)
     return remark('may change', `not compared: ${nameOf(unrendered.segments, String)}`);
-  const whole = { old: old.segments, new: current.segments };
-  const opened = openTemplates(whole, tools);
+  const unopened = { old: old.segments, new: current.segments };
+  // The result of a lookup of `template` is one hole if any part of that template is. `openTemplates` replaces it with
+  // those parts, which may prove a difference. `exact` is the version that may serve as such a proof, and
+  // `opened.shown` the version to print.
+  const opened = openTemplates(unopened, tools);
   const { exact } = opened;
-  // `openTemplates` replaces the result of `lookup('template', …)` with the parts of that template. These may prove a
-  // difference that the whole value, which is one hole if any part is, does not.
   const isCertain =
-    certainlyDiffer(texts.old, texts.new) ||
+    certainlyDiffer(digestOf.old, digestOf.new) ||
     areOtherBytes(old, current) ||
-    (exact !== whole &&
+    (exact !== unopened &&
       certainlyDiffer(digests.ofSegments(exact.old), digests.ofSegments(exact.new)));
   const status = isCertain ? 'changed' : 'may change';
   if ([writes.old, writes.new].some((write) => hidesContent(write) || hidesCopy(write, tools)))
@@ -192,17 +203,17 @@ function describeLines(
   opened: OpenedTemplates,
   status: Description['status'],
   tools: Tools,
-): Finding {
+): Aspect {
   const { lines, hiddenRemark } = publishLines(opened.shown, tools);
   const remarks = [hiddenRemark, ...compareHoles(opened.shown, tools.digests)].filter(Boolean);
   if (lines.length > 0) return { status, remarks: [...remarks, ...opened.remarks], lines };
   // The contents differ although no line does.
-  const otherwise =
+  const invisibleChange =
     status === 'changed' ? 'its last newline changes' : 'its holes change their order';
-  return { status, remarks: remarks.length > 0 ? remarks : [otherwise], lines };
+  return { status, remarks: remarks.length > 0 ? remarks : [invisibleChange], lines };
 }
 
-/** Whether two copied binary files differ. Their contents count as holes, but their bytes are known. */
+/** Whether two copied binary files differ. Such a content is one hole, whose first input stands for its bytes. */
 function areOtherBytes(...contents: readonly Content[]): boolean {
   const bytes = contents.map((content) => {
     const [hole] = content.kind === 'copy' ? content.segments : [];
@@ -234,14 +245,15 @@ function listUnknown(segments: readonly Segment[]): readonly Unknown[] {
  * share a remark.
  */
 function compareHoles(contents: Both<readonly Segment[]>, digests: Digests): readonly string[] {
-  const holes = mapBoth(contents, (segments) =>
+  const holesByCode = mapBoth(contents, (segments) =>
     groupedBy(listUnknown(segments), ({ written }) => written),
   );
-  const reasons = [...holes.new].flatMap(([written, current]) => {
-    const lists = mapBoth({ old: holes.old.get(written) ?? [], new: current }, (ofSide) =>
-      ofSide.map(({ inputs }) => inputs),
+  const reasons = [...holesByCode.new].flatMap(([written, current]) => {
+    const inputsOfHoles = mapBoth(
+      { old: holesByCode.old.get(written) ?? [], new: current },
+      (ofSide) => ofSide.map(({ inputs }) => inputs),
     );
-    const differing = keepUnshared(lists, digests.ofInputs);
+    const differing = keepUnshared(inputsOfHoles, digests.ofInputs);
     return differing.old.length > 0 && differing.new.length > 0
       ? { written, reason: describeReason(differing) }
       : [];
@@ -257,7 +269,7 @@ function compareHoles(contents: Both<readonly Segment[]>, digests: Digests): rea
 function compareAttributes(
   writes: Both<FileWrite>,
   { digests, isSecretInName }: Tools,
-): readonly Finding[] {
+): readonly Aspect[] {
   return (['mode', 'owner', 'group'] as const).flatMap((key) => {
     const values = mapBoth(writes, ({ attributes }) => attributes.get(key) ?? []);
     if (digests.ofSegments(values.old) === digests.ofSegments(values.new)) return [];
@@ -265,6 +277,7 @@ function compareAttributes(
       values,
       (segments) => publishName(segments, isSecretInName) || 'not set',
     );
+    // A mode such as `u+x` may give the same result as another spelling.
     const isSymbolic = key === 'mode' && !/^\d+$/.test(old + current);
     const isCertain = !isSymbolic && [values.old, values.new].every((value) => knownText(value));
     return remark(
@@ -275,7 +288,7 @@ function compareAttributes(
 }
 
 /** Compares what only a run decides about whether and where the file is written. */
-function compareConditions(writes: Both<FileWrite>, digests: Digests): readonly Finding[] {
+function compareConditions(writes: Both<FileWrite>, digests: Digests): readonly Aspect[] {
   const remarks: string[] = [];
   const conditions = mapBoth(writes, (write) => write.conditions);
   if (digests.ofConditions(conditions.old) !== digests.ofConditions(conditions.new)) {

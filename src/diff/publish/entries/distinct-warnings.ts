@@ -1,6 +1,7 @@
 /**
- * Drops the warnings that repeat something, so that one mistake is listed once. A warning is dropped if a failure,
- * or a more exact warning, is about the same line or the same name.
+ * Drops the warnings that repeat something, so that one mistake is listed once. A warning is dropped if a failure, or a
+ * more exact warning, is about the same line or the same name. If `port` is misspelled as `prot` and a task now fails
+ * for lack of `port`, the review needs no warning that nothing reads `prot`.
  */
 import type { Code } from '../../../base/diagnostics/codes.js';
 import { overlapTest } from '../../../base/source/ranges.js';
@@ -20,13 +21,13 @@ type Failures = Pick<WordedComparison, 'tasks' | 'files' | 'loadFailures'> &
  * These codes name only the effect of a mistake. Such a warning is dropped if one about the same line or name has a
  * code outside this list, or a code that comes earlier in it.
  */
-const ofEffects: readonly Code[] = ['lint/left-undefined', 'lint/conditional-failure'];
+const effectCodes: readonly Code[] = ['lint/left-undefined', 'lint/conditional-failure'];
 
 export function keepDistinct(
   warnings: readonly GateWarning[],
   failures: Failures,
 ): readonly GateWarning[] {
-  const isFailure = createFailureTest(failures);
+  const isCoveredByFailure = createFailureTest(failures);
   // A misspelled role is not in Git either, which needs no second warning.
   const misspelled = new Set(
     warnings.flatMap(({ code, subject }) =>
@@ -37,9 +38,9 @@ export function keepDistinct(
     .filter(
       ({ code, subject = '' }) => code !== 'lint/uncommitted-role' || !misspelled.has(subject),
     )
-    .filter((warning) => !isFailure(warning));
-  let kept = remaining.filter(({ code }) => !ofEffects.includes(code));
-  for (const code of ofEffects) {
+    .filter((warning) => !isCoveredByFailure(warning));
+  let kept = remaining.filter(({ code }) => !effectCodes.includes(code));
+  for (const code of effectCodes) {
     const isListed = createListedTest(
       kept.map(({ span }) => widenToLines(span)),
       kept.flatMap(({ subject, suggestion }) => [subject, suggestion]),
@@ -66,16 +67,16 @@ function createFailureTest({
   loadFailures,
   isAboutUnreadableFile,
 }: Failures): (warning: GateWarning) => boolean {
-  const calls = [...tasks, ...files].filter(isNewFailure);
+  const failingEntries = [...tasks, ...files].filter(isNewFailure);
   const isListed = createListedTest(
-    [...calls, ...loadFailures].map(({ span }) => span),
-    [...calls.map((call) => findMissingName(call)?.name), ...namesOf(loadFailures)],
+    [...failingEntries, ...loadFailures].map(({ span }) => span),
+    [...failingEntries.map((entry) => findMissingName(entry)?.name), ...namesOf(loadFailures)],
   );
-  const templates = new Set(files.filter(isNewFailure).map(({ source }) => source));
-  const unloaded = new Set(loadFailures.map(({ span }) => span.source.path));
+  const failingTemplates = new Set(files.filter(isNewFailure).map(({ source }) => source));
+  const unloadableFiles = new Set(loadFailures.map(({ span }) => span.source.path));
   // The playbooks that Ansible refuses, as for a misspelled keyword. What they set below that keyword looks undefined,
-  // so the warnings `ofEffects` are dropped in them.
-  const refused = new Set(
+  // so the warnings with `effectCodes` are dropped in them.
+  const refusedPlaybooks = new Set(
     tasks
       .filter((task) => task.kind === 'playbook' && isNewFailure(task))
       .map(({ span }) => span.source.path),
@@ -84,16 +85,17 @@ function createFailureTest({
     const { name, path } = warning.span.source;
     return (
       isListed(warning) ||
-      templates.has(name) ||
-      (ofEffects.includes(warning.code) && refused.has(path)) ||
-      (isAboutUnreadableFile(warning.code) && unloaded.has(path))
+      failingTemplates.has(name) ||
+      (effectCodes.includes(warning.code) && refusedPlaybooks.has(path)) ||
+      (isAboutUnreadableFile(warning.code) && unloadableFiles.has(path))
     );
   };
 }
 
 /**
- * Returns a test for the warnings about one of these places or names. An unread variable also counts if it is a
- * misspelling of one of the names.
+ * Returns a test for the warnings about one of these places or names. The `subject` of a warning is the name that it is
+ * about, and its `cause` is the place of the mistake, if that lies elsewhere. An unread variable also counts if it is
+ * one typo away from one of the names (`areTwins`).
  */
 function createListedTest(
   spans: readonly Span[],

@@ -1,10 +1,14 @@
 /**
- * Finds out why a task may change although its *call*, the task as one host runs it, looks the same on both sides. That
- * happens if a part of the call was not evaluated: an encrypted template may read a changed `port`, or include a changed
- * file. Such variables and files are the *suspects*, and the review names them.
+ * Finds out why a task may change although it looks the same on both sides. That happens if a part of it was not
+ * evaluated:
  *
- * The candidates are the *causes* of the call: the changed things that may reach it, as a bit mask (`reach/causes.ts`).
- * A file is a suspect if the call may read it. A variable is one if the call may read it and its value differs.
+ *     - template: { src: app.conf.j2, dest: /etc/app.conf }     # the template is encrypted, and `port` has changed
+ *
+ * The changed variables and files that such a part may read, here `port`, are the *suspects*, and the review names
+ * them. A variable must also have another value at the task.
+ *
+ * The code looks at one `Call`, the task as one host runs it. It picks the suspects from the call's `causes`: a bit
+ * mask of the changed things that may reach it, which `origins.list` turns into kinds and names.
  */
 import { basename, dirname } from 'node:path';
 import { findVariableReads, isOpaque } from '../../../analysis/catalog/compared-calls.js';
@@ -49,10 +53,10 @@ export function findSuspects(
 ): readonly string[] {
   const { result, standIn, mayEvaluate } = playbook;
   const { step } = calls.new;
-  // Made-up hosts get no suspects. `standIn` is set if the host is invented, as for a play that matches no real host. A
-  // guest is invented to show the variables of a group or host that no play names.
+  // Made-up hosts get no suspects. There are two kinds: `standIn` is set for a play that matches no real host, and a
+  // guest shows the variables of a group or host that no play names.
   const isMadeUp = standIn !== undefined || isGuest(step, host);
-  // A call is *opaque* if a part of it was not evaluated.
+  // A call `isOpaque` if a part of it was not evaluated. `mayEvaluate` is false once the limit on all work is reached.
   if (causes === noCauses || isMadeUp || !isOpaque(calls.new) || !mayEvaluate(step, host))
     return [];
   const suspects = result.work.searchDoubts(() => listSuspects(playbook, calls, host, causes));
@@ -68,21 +72,21 @@ function listSuspects(
   host: string,
   causes: Causes,
 ): readonly string[] {
-  // `origins.list` turns a mask of causes into their kinds and names.
   const { origins } = playbook.edits;
-  const files = origins
+  const suspectFiles = origins
     .list(causes)
     .flatMap((origin) => (isSuspectFile(playbook, calls, host, origin) ? origin.name : []));
   const readCauses = selectReadCauses(playbook, calls.new, causes);
-  if (readCauses === noCauses) return [...new Set(files)];
+  if (readCauses === noCauses) return [...new Set(suspectFiles)];
   // `fromOthers` selects the causes that the call may read from other hosts, as through `hostvars`. The groups and
-  // inventory variables among them are named without being evaluated, except for a role or file that was not read.
+  // inventory variables among them are suspects without being evaluated. A role or file that was not read gets no such
+  // suspects.
   const ofOtherHosts = origins
     .list(isUnreadCode(calls.new) ? noCauses : readCauses & origins.fromOthers())
     .filter(({ kind, isOfPlay }) => kind === 'group' || (kind === 'variable' && !isOfPlay))
     .map(({ kind, name }) => (kind === 'group' ? `groups.${name}` : name));
-  const variables = listSuspectVariables(playbook, calls, host, readCauses);
-  return [...new Set([...variables, ...files, ...ofOtherHosts])];
+  const suspectVariables = listSuspectVariables(playbook, calls, host, readCauses);
+  return [...new Set([...suspectVariables, ...suspectFiles, ...ofOtherHosts])];
 }
 
 /** Whether the call stands for a whole role or file of tasks that was not read. */
@@ -103,12 +107,7 @@ function selectReadCauses(playbook: PlaybookComparison, call: Call, causes: Caus
 
 const pickedCauses = oncePerObject((_spread: Spread) => new Map<string, Causes | undefined>());
 
-/**
- * The causes that may change a variable which the expression `code` picks. Undefined if it may pick any name.
- *
- * The `spread` has all *words* that the change may affect, each with its causes. A word is something that a task may
- * read: mostly the name of a variable, but also a group or a file.
- */
+/** The causes that may change a variable which the expression `code` picks. Undefined if it may pick any name. */
 function findPickedCauses({ edits, spread }: PlaybookComparison, code: string): Causes | undefined {
   return memo(pickedCauses(spread), code, () => {
     // Each computed name gives a pattern, such as `*_port` for `vars[name ~ '_port']`.
@@ -116,6 +115,8 @@ function findPickedCauses({ edits, spread }: PlaybookComparison, code: string): 
       ({ pattern }) => pattern,
     );
     if (patterns.length === 0 || !patterns.every(hasFixedText)) return undefined;
+    // `spread.words` has all that the change may affect: the names of variables, and entries such as `group web`, which
+    // the regular expression leaves out.
     const names = [...spread.words].filter(
       (word) => /^\w+$/.test(word) && patterns.some((pattern) => fitsPattern(pattern, word)),
     );
@@ -161,12 +162,13 @@ function isOnlyLoaded(
   return (
     (kind === 'tasks' || (kind === 'variables' && hidden === undefined)) &&
     [paths.old, paths.new]
+      // The *word* of a path is the key under which the variables and tasks that name the file are indexed.
       .map(wordOfPath)
       .every((word) => spread.readersOf(word).size === 0 && !listWordsOfTasks(rows).has(word))
   );
 }
 
-/** What the tasks of a playbook name, apart from the files that they load. */
+/** The words for all that the tasks of a playbook read or name, apart from the files that they load. */
 const listWordsOfTasks = oncePerObject(
   (rows: readonly Row[]): ReadonlySet<string> =>
     new Set(
@@ -180,9 +182,13 @@ const listWordsOfTasks = oncePerObject(
 );
 
 /**
- * Whether the project *hands* a file to a role or include that was not read, as `app_config: files/app.conf` may. The
- * path is then in a variable of the host, in a task, or in the entry of that role or include. A file of variables that
- * the play loads counts only through its variables. `isByName` is false if the file only fits a computed name.
+ * Whether the project hands a file to a role or include that was not read:
+ *
+ *     - role: missing_role
+ *       app_config: files/app.conf
+ *
+ * The path may be in a variable of the host, in a task, or in the entry of that role or include. A file of variables
+ * that the play loads counts only through its variables. `isByName` is false if the file only fits a computed name.
  */
 function isHandedFile(
   { spread, catalogs }: PlaybookComparison,
@@ -190,13 +196,14 @@ function isHandedFile(
   host: string,
   { file, isByName }: { readonly file: EditedFile; readonly isByName: boolean },
 ): boolean {
+  // A playbook, a file of a role, and a file that cannot reach this host are never handed.
   if (file.role !== undefined || file.kind === 'playbook' || !file.listHosts().includes(host))
     return false;
   // The old side is used only for a file that the change removes.
   const key = catalogs.new.plays.project.files.system.kindOf(file.paths.new) ? 'new' : 'old';
   const path = file.paths[key];
   const { step, gap } = calls[key];
-  // The *readers* of a word are the variables whose values have it.
+  // The variables whose values have a word, such as that of a path.
   const listReaders = (word: string): readonly string[] => [...spread.readersOf(word)];
   // Evaluates a variable for the host, and says whether a path in its value leads to the file: `yes`, `no` or `may`.
   const namesFile = (variable: string): Verdict =>
@@ -224,8 +231,8 @@ function isHandedFile(
 }
 
 /**
- * Finds some variables that have another value at the calls. To evaluate one is slow, so the first few edited ones are
- * tried first, and the others only if none of these differs.
+ * Finds some variables that have another value at the calls. Evaluating a variable is slow, so the first few edited
+ * variables are tried first, and further variables only if none of those differs.
  */
 function listSuspectVariables(
   { catalogs, edits: { origins }, spread, comparer }: PlaybookComparison,
@@ -233,38 +240,41 @@ function listSuspectVariables(
   host: string,
   causes: Causes,
 ): readonly string[] {
-  const all = origins.list(causes);
+  const changedThings = origins.list(causes);
   // The causes without the files that only fit a computed name.
-  const definite =
+  const definiteCauses =
     causes & ~origins.select(({ kind }) => kind === 'near file' || kind === 'far file');
-  const isReached = (name: string): boolean => (spread.causesOf([name]) & definite) !== noCauses;
-  const edited = all.flatMap(({ kind, name }) =>
+  const isReached = (name: string): boolean =>
+    (spread.causesOf([name]) & definiteCauses) !== noCauses;
+  const editedNames = changedThings.flatMap(({ kind, name }) =>
     kind === 'variable' && isReached(name) ? name : [],
   );
   // An edit of a task, as of its `vars`, may change the variables of a role or template that was not read.
   const hasUnreadPart = isUnreadCode(calls.new) || listUnrendered(calls.new).length > 0;
-  if (hasUnreadPart && all.some(({ kind }) => kind === 'task')) {
+  if (hasUnreadPart && changedThings.some(({ kind }) => kind === 'task')) {
     // The maps of variables that plays, roles and tasks give the step, in two levels of precedence.
     const layers = mapBoth(calls, ({ step }) => listLayersAt(step, host));
     const mapsAt = (level: 'below' | 'above'): Both<readonly MapNode[]> =>
       mapBoth(layers, (ofSide) => ofSide[level].map(({ vars }) => vars));
-    pushAll(edited, findChangedInMaps(mapsAt('below'), mapsAt('above')));
+    pushAll(editedNames, findChangedInMaps(mapsAt('below'), mapsAt('above')));
   }
-  const differs = (name: string): boolean => {
+  const hasOtherValue = (name: string): boolean => {
+    // `traceName` gives what the variable is made of at the task, and the digest makes that comparable.
     const values = mapBoth(calls, ({ step }, key) =>
       comparer.digests.ofInputs(traceName(catalogs[key], step, host, name)),
     );
     return values.old !== values.new;
   };
-  const listValid = (names: readonly string[]): readonly string[] =>
+  const distinctIdentifiers = (names: readonly string[]): readonly string[] =>
     [...new Set(names)].filter((name) => /^[A-Za-z_]\w*$/.test(name));
-  const firstEdited = listValid(edited).slice(0, maxNamed);
-  const differing = firstEdited.filter(differs);
+  const firstEdited = distinctIdentifiers(editedNames).slice(0, maxNamed);
+  const differing = firstEdited.filter(hasOtherValue);
   if (differing.length > 0) return differing;
-  const untried = listValid([...edited, ...listRoots(spread).filter(isReached)]).slice(
-    firstEdited.length,
-  );
-  const suspect = untried.slice(0, maxEvaluated).find(differs);
+  const untried = distinctIdentifiers([
+    ...editedNames,
+    ...listStartingVariables(spread).filter(isReached),
+  ]).slice(firstEdited.length);
+  const suspect = untried.slice(0, maxEvaluated).find(hasOtherValue);
   if (suspect !== undefined) return [suspect];
   // If the limit has left variables untried, one of them may differ. The first edited ones are then named in its place.
   return untried.length > maxEvaluated ? firstEdited : [];
@@ -277,11 +287,13 @@ function listSuspectVariables(
  * With a changed `port` and `url: "x:{{ port }}"`, both are among the `variables` of the spread. Only `port` is among its
  * `entrances`, the words that have a cause of their own.
  */
-const listRoots = oncePerObject(({ words, variables, entrances, readersOf }: Spread) => {
-  // The reads through `hostvars`, whose words start with `ofOtherHost('')`, and the changed files and groups.
-  const nonVariables = [...words].filter(
-    (word) => word.startsWith(ofOtherHost('')) || (entrances.has(word) && !variables.has(word)),
-  );
-  const readers = new Set(nonVariables.flatMap((word) => [...readersOf(word)]));
-  return [...variables].filter((name) => entrances.has(name) || readers.has(name));
-});
+const listStartingVariables = oncePerObject(
+  ({ words, variables, entrances, readersOf }: Spread) => {
+    // The words for reads through `hostvars`, which start with `ofOtherHost('')`, and for the changed files and groups.
+    const nonVariables = [...words].filter(
+      (word) => word.startsWith(ofOtherHost('')) || (entrances.has(word) && !variables.has(word)),
+    );
+    const readers = new Set(nonVariables.flatMap((word) => [...readersOf(word)]));
+    return [...variables].filter((name) => entrances.has(name) || readers.has(name));
+  },
+);

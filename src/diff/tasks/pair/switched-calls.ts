@@ -1,7 +1,11 @@
 /**
- * Compares the edited tasks that a host skips and that a run can switch on, by the calls that they would make. In
- * `when: reset_cache | default(false)`, `reset_cache` is such a *switch* if nothing in the project sets it. Skipped
- * tasks that only read a changed variable are left to `skipped-readers.ts`.
+ * Finds the changes in edited tasks that a host skips, but that a run can switch on:
+ *
+ *     - command: flush --all                    # edited
+ *       when: reset_cache | default(false)      # nothing sets `reset_cache`, but `-e reset_cache=true` would
+ *
+ * `reset_cache` is a *switch*. Such tasks are compared by the calls of modules that they would make. Skipped tasks that
+ * only read a changed variable are left to `skipped-readers.ts`.
  */
 import type { Call } from '../../../analysis/catalog/model.js';
 import { findSwitchedOff } from '../../../analysis/catalog/switched-off.js';
@@ -16,42 +20,46 @@ import { areHostsKnown } from '../../plays/play-side.js';
 import { isOnBothSides, listUnpaired, latestOf } from '../../inventory/pair-lists.js';
 
 /**
- * `indexes` are the rows of the playbook that the change reaches on the host, and `pairs` the calls that differ in
- * them.
+ * The two sides of the playbook are lined up in `rows`, mostly one for each task. `reachedRows` are the indexes of
+ * those that the change reaches on the host. `realPairs` are the differing calls that the host makes there without a
+ * switch.
  */
 export function compareSwitchedCalls(
   playbook: PlaybookComparison,
   host: string,
-  indexes: readonly number[],
-  pairs: readonly CallPair[],
+  reachedRows: readonly number[],
+  realPairs: readonly CallPair[],
 ): readonly Difference[] {
   const { catalogs, rows, comparer, result, mayEvaluate } = playbook;
   // Without known hosts, any skipped task may run, which `skipped-tasks.ts` reports.
   if (!areHostsKnown(catalogs.new.plays)) return [];
-  const switches = new Map<Call, readonly string[]>();
-  const switched = mapBoth(catalogs, (catalog, key) =>
-    indexes.flatMap((row): readonly PlacedCall[] => {
+  const switchesByCall = new Map<Call, readonly string[]>();
+  const switchedCalls = mapBoth(catalogs, (catalog, key) =>
+    reachedRows.flatMap((row): readonly PlacedCall[] => {
       const stop = rows[row]?.[key];
-      // `touched` has the steps that are edited, or that a changed file reaches.
+      // Only the tasks in `result.touched` count: those that are edited, or that a changed file reaches.
       if (stop?.kind !== 'step' || stop.step.isHandler || !result.touched.has(stop.step)) return [];
       if (!mayEvaluate(stop.step, host)) return [];
       const { names = [], calls = [] } = findSwitchedOff(catalog, stop.step, host) ?? {};
-      for (const call of calls) switches.set(call, names);
+      for (const call of calls) switchesByCall.set(call, names);
       return calls.map((call) => ({ call, row }));
     }),
   );
-  const [first] = switches.keys();
+  const [first] = switchesByCall.keys();
   // If the limit on the work was reached meanwhile, a call may only seem to lack its counterpart, so nothing is
   // reported.
   if (first === undefined || !mayEvaluate(first.step, host)) return [];
   // A task that gains or loses its switch is already listed as one that stops or starts running. Its real call is added
   // here so that it takes the switched call as its partner. That call has no switches, so the pair is dropped below.
-  const all = mapBoth(switched, (calls, key) => [...calls, ...listUnpaired(pairs, key)]);
-  return pairCalls(comparer, all).flatMap((pair) => {
-    const names = listPresent(pair).map(({ call }) => switches.get(call));
-    return names.includes(undefined) || !isEdit(comparer, pair)
+  const candidates = mapBoth(switchedCalls, (calls, key) => [
+    ...calls,
+    ...listUnpaired(realPairs, key),
+  ]);
+  return pairCalls(comparer, candidates).flatMap((pair) => {
+    const switchesOfSides = listPresent(pair).map(({ call }) => switchesByCall.get(call));
+    return switchesOfSides.includes(undefined) || !isEdit(comparer, pair)
       ? []
-      : { ...toDifference(playbook, host, pair), switches: names.at(-1) ?? [] };
+      : { ...toDifference(playbook, host, pair), switches: switchesOfSides.at(-1) ?? [] };
   });
 }
 
@@ -61,6 +69,7 @@ export function compareSwitchedCalls(
  */
 function isEdit({ isEdited, isSame }: CallComparer, pair: CallPair): boolean {
   if (!isOnBothSides(pair)) return isEdited(latestOf(pair).call.step, pair.new ? 'new' : 'old');
+  // `listChain` gives the task and all that encloses it. An edit of the play itself does not count.
   const isWithinEdit = (key: SideKey): boolean => {
     const { step } = pair[key].call;
     return listChain(step)

@@ -1,11 +1,13 @@
 /**
- * Compares the two sides of a *row*, which is one place of a playbook, as they are written. Both sides of a row have
- * the same text, but they may still differ in what they load or inherit: the `vars` and hosts of a play, the defaults
- * of a role, or a file of `include_vars`. Each such difference becomes a *cause*, which `reach.ts` follows to the tasks
- * that read it.
+ * Compares one place of a playbook (a *row*) on both sides, without evaluating it. The place is a task, or the start of
+ * a play, role or file; the code calls each a `Step`. Even with the same text, its two sides may differ in what they
+ * load or inherit:
  *
- * A *step* is a task, or the start of a play, role or file. A *word* is something that a task may read, mostly a
- * variable, and the *spread* records the causes of each word.
+ *     - hosts: web
+ *       roles: [nginx]      # the same text, but `port` has changed in the defaults of the role
+ *
+ * Each such difference is recorded as a *cause*, here "the variable `port`". `reach.ts` then follows the causes to the
+ * tasks that read them.
  */
 import { itemAt } from '../../../base/data/arrays.js';
 import type { MapNode } from '../../../formats/yaml/node.js';
@@ -29,22 +31,25 @@ import { isOnBothSides, latestOf } from '../../inventory/pair-lists.js';
 /** What the search for the reached rows of one playbook has found so far. */
 export interface ReachSearch {
   readonly edits: Edits;
-  /** The variables and other words that each cause may change. */
+  /** Records the causes that may change each *word*: a variable, or something else that a task may read. */
   readonly spread: Spread;
+  /** Makes the causes for variables that only one play or role sees. */
   readonly inPlays: PlayCauses;
 }
 
 /** The word for the `hosts` of plays as they are written, which only the start of a play reads. */
 export const hostPatterns = 'host patterns';
 
-/** True if the row itself is edited. The variables and hosts in which it differs are added to the spread. */
+/**
+ * True if the row itself counts as edited. The variables and hosts in which it differs are added to `search.spread`.
+ */
 export function compareRow(sides: Both<PlaySide>, search: ReachSearch, row: Row): boolean {
   const { edits, spread } = search;
   if (!isOnBothSides(row)) {
     const { step } = latestOf(row);
     // All variables of an added or removed play count as changed.
     if (step.kind === 'play')
-      addChanged(
+      addChangedVariables(
         search,
         step,
         mapBoth(row, (stop) => (stop ? listDefinitions(step) : [])),
@@ -52,35 +57,44 @@ export function compareRow(sides: Both<PlaySide>, search: ReachSearch, row: Row)
     return true;
   }
   const steps = stepsOfRow(row);
-  // Of the rows that are no step, only the one for the services of a typed inventory (`components`) can be edited.
+  // A row may also stand for an unread file, a flush of handlers, or the services in an `inventory.yaml` of this tool
+  // (`components`). Of these, only the services can be edited.
   if (steps === undefined) return row.new.kind === 'components' && edits.changesServices;
   const { kind, task, use, run } = steps.new;
-  // The *given* variables are the `vars` and parameters of the role entries, includes and blocks around the step. They
-  // count for the whole play, which starts at `run.steps[0]`, since some versions of Ansible show it a role's `vars`.
-  const ofGiven = addChanged(search, itemAt(run.steps, 0), mapBoth(steps, listGivenMaps));
-  // They also reach the check of the role's arguments (`roleParameters`), and decide whether two entries of the role
-  // are equal, so that it runs only once (`wordOfRole`).
+  // The step is *given* the `vars` and parameters of the role entries, includes and blocks around it. Their changes
+  // count for the whole play, which starts at `run.steps[0]`, since some versions of Ansible let the whole play see the
+  // `vars` of a role.
+  const causesOfGiven = addChangedVariables(
+    search,
+    itemAt(run.steps, 0),
+    mapBoth(steps, listGivenMaps),
+  );
+  // The given variables also reach the check of the role's arguments (`roleParameters`), and decide whether two entries
+  // of the role are equal, so that it runs only once (`wordOfRole`).
   if (kind === 'role')
-    for (const word of [roleParameters, wordOfRole(steps.new)]) spread.addWord(word, ofGiven);
+    for (const word of [roleParameters, wordOfRole(steps.new)]) spread.addWord(word, causesOfGiven);
   // Only these three kinds of step load variables.
   if (kind !== 'play' && kind !== 'role' && task?.action !== 'include_vars') return false;
-  const maps = mapBoth(steps, listDefinitions);
-  const loaded = mapBoth(steps, listLoadedPaths);
-  addChanged(search, steps.new, maps);
+  const loadedMaps = mapBoth(steps, listDefinitions);
+  const loadedPaths = mapBoth(steps, listLoadedPaths);
+  addChangedVariables(search, steps.new, loadedMaps);
   if (kind === 'play' && comparePlay(search, steps)) return true;
-  const loadedFiles = mapBoth(loaded, ({ all }, key) =>
+  // The row is edited if it loads other files than before. The playbook itself, which has the `vars` of the play, does
+  // not count.
+  const fileList = mapBoth(loadedPaths, ({ all }, key) =>
     all
       .filter((path) => path !== steps[key].play.node.source.path)
       .map(sides[key].identify)
       .join(),
   );
-  if (loadedFiles.old !== loadedFiles.new) return true;
-  // An edited file makes the row edited if it is in the role's `meta`, or if its variables were not compared by name
-  // above. That is so for the files in `holds`, which `include_vars` loads into one variable, and for those not in
-  // `maps`.
+  if (fileList.old !== fileList.new) return true;
+  // The variables of two kinds of file were not compared by name above: a file that `include_vars` loads into one
+  // variable (`holds`), and a file that is not among the `loadedMaps`.
   const isLoadedAsWhole = (path: string): boolean =>
-    loaded.new.holds.includes(path) ||
-    (loaded.new.all.includes(path) && !maps.new.some(({ source }) => source.path === path));
+    loadedPaths.new.holds.includes(path) ||
+    (loadedPaths.new.all.includes(path) &&
+      !loadedMaps.new.some(({ source }) => source.path === path));
+  // An edit of such a file makes the row edited, and so does an edit in the `meta` of the row's role.
   return edits.files.some(
     ({ paths, role }) =>
       isLoadedAsWhole(paths.new) ||
@@ -91,7 +105,7 @@ export function compareRow(sides: Both<PlaySide>, search: ReachSearch, row: Row)
 }
 
 /** Adds the variables in which two maps at the same index differ, as set by `owner`. Returns their causes. */
-function addChanged(
+function addChangedVariables(
   { spread, inPlays }: ReachSearch,
   owner: Step,
   maps: Both<readonly MapNode[]>,
@@ -121,15 +135,18 @@ function comparePlay(
   const addWord = (word: string, name: string): void => {
     spread.addWord(word, origins.add({ kind: 'task', name }));
   };
-  const isMoved = (host: string): boolean =>
+  const joinsOrLeaves = (host: string): boolean =>
     old.run.listHosts().has(host) !== current.run.listHosts().has(host) ||
     old.run.appliesTo(host) !== current.run.appliesTo(host);
-  const hosts = new Set([...hostsOfRuns([old.run, current.run])].filter(isMoved));
+  const movedHosts = new Set([...hostsOfRuns([old.run, current.run])].filter(joinsOrLeaves));
   // Every step reads the word `courseOfRun`, so this cause reaches all tasks of the hosts that join or leave the play.
-  if (hosts.size > 0) spread.addWord(courseOfRun, origins.add({ kind: 'host', name: '', hosts }));
+  if (movedHosts.size > 0)
+    spread.addWord(courseOfRun, origins.add({ kind: 'host', name: '', hosts: movedHosts }));
   const hasOtherPattern = patternOf(old.play) !== patternOf(current.play);
-  if (hosts.size > 0 || hasOtherPattern) addWord(playHosts, playHosts);
+  // A task reads the word `playHosts` if it depends on which hosts the play has.
+  if (movedHosts.size > 0 || hasOtherPattern) addWord(playHosts, playHosts);
   if (hasOtherPattern) addWord(hostPatterns, playHosts);
   if (old.play.name !== current.play.name) addWord('ansible_play_name', 'ansible_play_name');
+  // `plays` has the plays that use an edited file, with `true` if that file may affect every task, as a setting may.
   return plays.get(old.play) === true || plays.get(current.play) === true;
 }

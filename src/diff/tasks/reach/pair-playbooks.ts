@@ -1,9 +1,11 @@
 /**
- * Pairs each playbook of the old side with its version on the new side, and leaves out those that no edit can reach.
- * Further pairs stand for the services of a typed inventory, and for the edited plays that select no host of the
- * inventory.
+ * Decides what is compared with what: it pairs each playbook of the old side with its version on the new side, and
+ * leaves out those that no edit can reach. If only `roles/db` is edited, `db.yml` gives a pair and `web.yml` does not.
  *
- * A *planned* play is known only from its text. To *trace* it, with `run()`, is to follow its roles and includes, which
+ * Further pairs stand for the services in an `inventory.yaml` of this tool, and for the edited plays that select no
+ * host of the inventory.
+ *
+ * A `PlannedPlay` is known only from its text. Its `run()` *traces* it, that is, follows its roles and includes, which
  * is slow and gives a `PlayRun`.
  */
 import { openCatalog, isDeploy, type Catalog } from '../../../analysis/catalog/catalog.js';
@@ -55,6 +57,36 @@ export interface PlaybookPair {
   readonly standIn?: string;
 }
 
+/**
+ * Yields the pairs to compare, and traces each only when it is taken. With `skipsUnaffected`, those that no edit can
+ * reach are left out. `edits.plays` has the plays that use an edited file.
+ */
+export function* pairPlaybooks(
+  sides: Both<PlaySide>,
+  catalogs: Both<Catalog>,
+  edits: Edits,
+  skipsUnaffected: boolean,
+): Generator<PlaybookPair> {
+  const isReached = createPlayTest(catalogs.new.plays.project, edits);
+  const runsByPlay = new Map<Play, PlayRun[]>();
+  for (const pair of pairPlanned(sides, catalogs)) {
+    const isUnaffected =
+      skipsUnaffected &&
+      pair.old.length === pair.new.length &&
+      !pair.new.some(isReached) &&
+      !pair.old.some((planned) => edits.plays.has(planned.play) || hasEditedHost(planned, edits));
+    if (isUnaffected) continue;
+    const runs = mapBoth(pair, (plays) =>
+      plays.map((planned) => planned.run()).filter(({ steps }) => steps.length > 0),
+    );
+    for (const run of concatBoth(runs)) memo(runsByPlay, run.play, () => []).push(run);
+    const hosts = [...hostsOfRuns([...runs.new, ...runs.old])];
+    yield { catalogs, hosts, stops: mapBoth(runs, (ofSide) => ofSide.flatMap(listStops)) };
+  }
+  yield pairComponents(sides);
+  yield* pairForMadeUpHosts(sides, edits, runsByPlay);
+}
+
 /** The catalogs prepare their calls to be compared. */
 const forComparison = { isCompared: true };
 
@@ -79,43 +111,13 @@ const openWithLocalhost = oncePerObject(({ plays, inventory, side }: PlaySide) =
 );
 
 /**
- * Yields the pairs to compare, and traces each only when it is taken. With `skips`, those that no edit can reach are
- * left out.
- */
-export function* pairPlaybooks(
-  sides: Both<PlaySide>,
-  catalogs: Both<Catalog>,
-  edits: Edits,
-  skips: boolean,
-): Generator<PlaybookPair> {
-  const isReached = createPlayTest(catalogs.new.plays.project, edits);
-  const played = new Map<Play, PlayRun[]>();
-  for (const pair of pairPlanned(sides, catalogs)) {
-    const isUnaffected =
-      skips &&
-      pair.old.length === pair.new.length &&
-      !pair.new.some(isReached) &&
-      !pair.old.some((planned) => edits.plays.has(planned.play) || hasEditedHost(planned, edits));
-    if (isUnaffected) continue;
-    const runs = mapBoth(pair, (plays) =>
-      plays.map((planned) => planned.run()).filter(({ steps }) => steps.length > 0),
-    );
-    for (const run of concatBoth(runs)) memo(played, run.play, () => []).push(run);
-    const hosts = [...hostsOfRuns([...runs.new, ...runs.old])];
-    yield { catalogs, hosts, stops: mapBoth(runs, (ofSide) => ofSide.flatMap(listStops)) };
-  }
-  yield pairComponents(sides);
-  yield* pairForMadeUpHosts(sides, edits, played);
-}
-
-/**
  * Pairs the plays that use an edited file for a made-up host, `otherHost`: first those that no host runs, and then
- * those that select a host which an earlier `add_host` creates. `played` has the runs of the plays that have hosts.
+ * those that select a host which an earlier `add_host` creates. `runsByPlay` has the runs of the plays that have hosts.
  */
 function* pairForMadeUpHosts(
   sides: Both<PlaySide>,
   edits: Edits,
-  played: ReadonlyMap<Play, readonly PlayRun[]>,
+  runsByPlay: ReadonlyMap<Play, readonly PlayRun[]>,
 ): Generator<PlaybookPair> {
   const pairs = pairPlays(sides, (play) => !isDeploy(play));
   const toPair = (
@@ -130,41 +132,43 @@ function* pairForMadeUpHosts(
     return { catalogs, stops, hosts: [otherHost], standIn };
   };
   // In an inventory with no host at all, a changed variable makes every play count, since nothing else would show it.
-  const reachesAll =
+  const isEveryPlayReached =
     edits.changedVariables.length > 0 &&
     sideKeys.every((key) => sides[key].inventory.listHosts().length === 0);
+  // First, the plays that no host runs.
   for (const pair of pairs) {
     const plays = listPresent(pair);
-    const hasHosts = plays.some((play) => played.has(play));
-    if (hasHosts || !(reachesAll || plays.some((play) => edits.plays.has(play)))) continue;
+    const hasHosts = plays.some((play) => runsByPlay.has(play));
+    if (hasHosts || !(isEveryPlayReached || plays.some((play) => edits.plays.has(play)))) continue;
     const latest = latestOf(pair);
     const groups = listGroupsOfPlay(openWithLocalhost(sides[pair.new ? 'new' : 'old']), latest);
     yield toPair(pair, groups, patternOf(latest));
   }
-  // If the hosts of the inventory are made up too, they cover the created ones.
+  // Second, the plays for hosts that `add_host` creates. If the hosts of the inventory are made up too, they already
+  // stand for the created ones.
   for (const pair of areHostsKnown(sides.new) ? pairs : []) {
-    const runs = mapBoth(pair, (play) => (play && played.get(play)) ?? []);
-    const all = concatBoth(runs);
-    if (!all.some(({ play }) => edits.plays.has(play))) continue;
+    const runs = mapBoth(pair, (play) => (play && runsByPlay.get(play)) ?? []);
+    const bothRuns = concatBoth(runs);
+    if (!bothRuns.some(({ play }) => edits.plays.has(play))) continue;
     // A run that has `otherHost` has been compared for a made-up host already.
-    const created = all.flatMap((run) =>
+    const created = bothRuns.flatMap((run) =>
       run.listHosts().has(otherHost) ? [] : listCreatedBefore(run),
     );
     // Created hosts with the same groups share one made-up host. `web:&eu` is the pattern for a host in both groups.
     for (const [pattern, hosts] of groupedBy(created, ({ groups }) => groups.join(':&'))) {
-      const selecting = mapBoth(
+      const selectingPlays = mapBoth(
         runs,
         (ofSide) => ofSide.find((run) => hosts.some((host) => selectsCreated(run, host)))?.play,
       );
-      const play = selecting.new ?? selecting.old;
-      if (play) yield toPair(selecting, hosts[0].groups, pattern || patternOf(play));
+      const play = selectingPlays.new ?? selectingPlays.old;
+      if (play) yield toPair(selectingPlays, hosts[0].groups, pattern || patternOf(play));
     }
   }
 }
 
 /**
  * Gives the plays of each playbook on both sides. Playbooks are paired by their path, or else by the text of their
- * plays, or else by the titles of these.
+ * plays, or else by the titles of their plays. The built-in play that applies the services (`isDeploy`) is left out.
  */
 function pairPlanned(
   sides: Both<PlaySide>,
@@ -201,6 +205,7 @@ function pairComponents(sides: Both<PlaySide>): PlaybookPair {
   return { catalogs, hosts, stops };
 }
 
+/** Whether the play may run on a host whose own variables or groups have changed. */
 function hasEditedHost(planned: PlannedPlay, { hosts }: Edits): boolean {
   for (const host of hosts) if (appliesTo(planned, host) !== 'no') return true;
   return false;
@@ -211,29 +216,32 @@ function createPlayTest(project: Project, edits: Edits): (planned: PlannedPlay) 
   // `spread` has the *words* that the change may affect: variables, groups, and `playHosts` for the hosts of a play.
   const { spread, origins, changedVariables } = edits;
   /** Whether a host may see a change of another host in one of these words, as through `hostvars`. */
-  const isFromOthers = (words: Words): boolean =>
+  const isSeenByOtherHosts = (words: Words): boolean =>
     (spread.causesOf(words) & origins.fromOthers()) !== 0n;
-  const namesFromOthers = [...spread.variables].filter((name) => isFromOthers([name]));
-  const movesHosts = spread.words.has(playHosts);
-  const mayReadOthers = createTextTest(
+  const namesSeenByOtherHosts = [...spread.variables].filter((name) => isSeenByOtherHosts([name]));
+  const changesHostsOfPlays = spread.words.has(playHosts);
+  // A text may see the change if it reads changed hosts or groups, or has the name of such a variable. The lookup
+  // `inventory_hostnames` may read any group.
+  const mayReadOtherHosts = createTextTest(
     project,
     (text) =>
-      isFromOthers([
+      isSeenByOtherHosts([
         ...wordsOfHosts(text),
         ...(text.includes('inventory_hostnames') ? [anyGroup] : []),
-      ]) || namesFromOthers.some((name) => hasWord(text, name)),
+      ]) || namesSeenByOtherHosts.some((name) => hasWord(text, name)),
   );
-  // Without such a change, the files of the plays need not be searched.
-  const changesOthers =
-    changedVariables.length > 0 || namesFromOthers.length > 0 || spread.words.has('hostvars');
+  // If no host can see a change of another host, the files of the plays need not be searched.
+  const mayAffectOtherHosts =
+    changedVariables.length > 0 || namesSeenByOtherHosts.length > 0 || spread.words.has('hostvars');
   return (planned) => {
     const { play } = planned;
     // The order of a group decides who is in `web[0]`, and who runs a task once, so a change of it reaches every play.
-    if (movesHosts || edits.plays.has(play) || (play.service && edits.changesServices)) return true;
+    if (changesHostsOfPlays || edits.plays.has(play) || (play.service && edits.changesServices))
+      return true;
     if (hasEditedHost(planned, edits)) return true;
     // With `group_by` or `add_host`, any host may get a changed variable.
     if (changedVariables.length > 0 && listCreated(project, [play]).length > 0) return true;
-    return changesOthers && mayReadOthers(play);
+    return mayAffectOtherHosts && mayReadOtherHosts(play);
   };
 }
 

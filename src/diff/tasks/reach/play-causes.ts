@@ -1,11 +1,15 @@
 /**
- * Keeps a changed variable of a play or role from reaching the tasks that cannot see it. Only that play sees such a
- * variable, and `hostvars` lacks it. A *private* role is one of `include_role` without `public: true`; only its own
- * tasks and the handlers see its variables.
+ * Keeps a changed variable of a play or role from reaching the tasks that cannot see it:
  *
- * A *cause* is one changed thing, here a variable. It leaves its play or role only if a task stores something that is
- * made from it, as `set_fact` does. `Causes` is a bit mask, and `origins.ofPlays()` masks the causes that are bound to
- * a play or role. A *step* is a task, or the start of a play, role or file.
+ *     - hosts: web
+ *       vars: { port: 81 }      # changed
+ *     - hosts: db               # a task here that reads `port` is not affected, unless `set_fact` has stored it above
+ *
+ * Likewise, only its own tasks and the handlers see the variables of a *private* role, which is one of `include_role`
+ * without `public: true`.
+ *
+ * `Causes` is a bit mask of changed things, and `origins.ofPlays()` masks those that are bound to a play or role. A
+ * `Step` is a task, or the start of a play, role or file.
  */
 import { isPrivateRole } from '../../../analysis/catalog/step-writes.js';
 import { listChain, type Step } from '../../../analysis/traces/steps.js';
@@ -13,16 +17,23 @@ import type { Row } from './align-stops.js';
 import { noCauses, type Causes, type Origins, unionOf } from './causes.js';
 
 export interface PlayCauses {
-  /** The cause for a changed variable of a step. One that a task sets, as with `set_fact`, counts in all plays. */
+  /**
+   * Registers the cause for a changed variable that a step sets. If the step is a task, such as `set_fact`, the cause
+   * counts in all plays.
+   */
   readonly ofVariable: (step: Step, name: string) => Causes;
-  /** Drops the causes that belong to other plays and to the private roles beside a step. */
+  /**
+   * Keeps the causes that a step can see: it drops those of other plays, and of private roles that the step is not in.
+   */
   readonly seenAt: (step: Step, causes: Causes) => Causes;
   /**
-   * The causes that a step gives to what it sets. If that lasts beyond the play or private role, they count everywhere.
+   * Given the causes that reach a step, returns the causes for the variables that it sets. If these variables outlast
+   * the play or private role, the causes are no longer bound to it.
    */
   readonly passedBy: (step: Step, causes: Causes) => Causes;
 }
 
+/** `rows` pairs the steps of the old side with those of the new side. */
 export function createPlayCauses(origins: Origins, rows: readonly Row[]): PlayCauses {
   // The maps below are keyed by the steps of the new side, so that both sides of a play share their entries.
   const newSteps = new Map<Step, Step>();
@@ -34,7 +45,7 @@ export function createPlayCauses(origins: Origins, rows: readonly Row[]): PlayCa
   const forTasks = new Map<Step, Causes>();
   /** Maps the start of each play to all its causes, since its handlers also see those of its private roles. */
   const forHandlers = new Map<Step, Causes>();
-  const findSeen = (step: Step): Causes =>
+  const findVisibleCauses = (step: Step): Causes =>
     step.isHandler
       ? (forHandlers.get(startOfPlay(step)) ?? noCauses)
       : unionOf(
@@ -45,6 +56,7 @@ export function createPlayCauses(origins: Origins, rows: readonly Row[]): PlayCa
   return {
     ofVariable(step, name) {
       const cause = origins.add({ kind: 'variable', name, isOfPlay: step.kind !== 'task' });
+      // `widen` adds the bit with which the cause counts for all hosts, so that the mask has both of its bits.
       const showTo = (seen: Map<Step, Causes>, owner: Step): unknown =>
         seen.set(owner, (seen.get(owner) ?? noCauses) | origins.widen(cause));
       showTo(forTasks, isPrivateRole(step) ? onNewSide(step) : startOfPlay(step));
@@ -52,8 +64,8 @@ export function createPlayCauses(origins: Origins, rows: readonly Row[]): PlayCa
       return cause;
     },
     seenAt(step, causes) {
-      const ofPlays = causes & origins.ofPlays();
-      return ofPlays === noCauses ? causes : causes & ~(ofPlays & ~findSeen(step));
+      const bound = causes & origins.ofPlays();
+      return bound === noCauses ? causes : causes & ~(bound & ~findVisibleCauses(step));
     },
     passedBy(step, causes) {
       const bound = causes & origins.ofPlays();

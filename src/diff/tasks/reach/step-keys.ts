@@ -1,7 +1,10 @@
 /**
- * Gives each step of a playbook a number, by which the two sides of `diff` are lined up. Two steps get the same number
- * if they have the same text in the same surroundings: the same file or role, below equal blocks and includes. A step
- * is a task, or the start of a play, role or file.
+ * Decides which task of the old playbook is which task of the new one, by giving each a number as its key. The start of
+ * a play, role or file gets a key too; these and the tasks are the *steps* of a playbook.
+ *
+ * Two steps get the same key if they have the same text in the same surroundings: the same file or role, below equal
+ * blocks and includes. So a task keeps its key if another task is inserted above it, or its block is renamed. It gets a
+ * new key if its arguments change, or its block gains a `when`.
  */
 import { countEarlierRepeats } from '../../../analysis/host-files/trace-writers.js';
 import { filterEntries, keyOfValue } from '../../../analysis/playbooks/nodes.js';
@@ -33,12 +36,14 @@ interface StepKeys {
 const textOfNode = oncePerObject(keyOfValue);
 
 export function createStepKeys(sides: Both<PlaySide>): StepKeys {
+  // Gives equal texts the same number.
   const numberOf = createNumbering();
   const ofNode = oncePerObject((node: Node) => numberOf(textOfNode(node)));
+  // `identify` gives a path a name that both sides share. `strip` removes from YAML what the key is to ignore.
   const createKey = ({ identify }: PlaySide, strip: (node: Node) => Node): StepKey => {
     const keyOf: StepKey = oncePerObject((step: Step) => {
       const { kind, parent, path, use, play, isHandler, task } = step;
-      const place =
+      const ownerPath =
         path ??
         (kind === 'role' ? use?.role.path : undefined) ??
         (kind === 'play' ? play.folder.path : '');
@@ -47,16 +52,16 @@ export function createStepKeys(sides: Both<PlaySide>): StepKeys {
           kind,
           isHandler,
           parent && keyOf(parent),
-          identify(place),
+          identify(ownerPath),
           // Whether it is in the `block`, the `rescue` or the `always` of each block around it.
           task?.blocks.length ? listSections(step) : [],
           // Whether its role lacks the file that `tasks_from` names.
           checkEntryPoint(step).length,
-          // This tells apart equal tasks that register a result, such as a `stat` before and after a change.
+          // This count tells apart equal tasks that register a result, such as a `stat` before and after a change.
           countEarlierRepeats(step),
           // Whether it runs only if its role has not run before.
           isRepeated(step),
-          // The YAML of the step and of the blocks around it, without the tasks inside these. The parent's key has the rest.
+          // The YAML of the step and of the blocks around it, without the tasks inside them.
           listOwnWritten(step).map((node) => ofNode(strip(node))),
           // A handler, and any task but an include, counts with its whole text, so also with its name and its `vars`.
           task && (isHandler || !isInclude(task)) && ofNode(step.node),
@@ -74,7 +79,7 @@ export function createStepKeys(sides: Both<PlaySide>): StepKeys {
   };
 }
 
-/** A `name` with a template stays, since it is evaluated. */
+/** Drops the key `name` from a map. A name with a template stays, since Ansible evaluates it. */
 const withoutName = oncePerObject((node: Node): Node =>
   filterEntries(node, ({ key, value }) => key !== 'name' || containsTemplate(value)),
 );
