@@ -1,6 +1,11 @@
 /**
- * Explains the result of the templates in a value: what they read, and where that comes from, to any depth.
- * Loads late: only templates need it.
+ * Explains the result of the templates in a variable: what they read, and where that is set, to any depth.
+ *
+ *     url: "https://{{ server }}"    gives `https://web.example.org`, and reads
+ *       server: "web.{{ domain }}"     from `group_vars/web`, which reads
+ *         domain: example.org            from `group_vars/all`
+ *
+ * This file is imported only when a value has templates.
  */
 import { listReads, type Read } from '../templates/reads.js';
 import {
@@ -42,34 +47,37 @@ export interface ExplainedRead {
 /** Ansible cannot follow a longer chain of templates. */
 const maxDepth = 200;
 
-/** The result of a leaf in one play, or with the values of the inventory. */
+/** The result of a value in one play. `place` is undefined if only the variables of the inventory were used. */
 export interface TaskResult extends ExplainedResult {
   readonly place: PlayPlace | undefined;
 }
 
 /**
- * For each leaf (a single value inside a variable) that has templates: its distinct results in the plays. `withReads` adds
- * what they read.
+ * Gives the distinct results of each *leaf*, a single value inside a variable, that has templates. `subject` has the
+ * hosts and playbooks in question, and `withReads` adds what the templates read.
  */
 export function explainTemplates(
   subject: Subject,
   leaves: readonly Leaf[],
   withReads: boolean,
 ): Promise<ReadonlyMap<Leaf, readonly TaskResult[]>> {
-  const placeOf = once(() => createPlaceFinder(openPlaysOf(subject)));
+  const getPlaceFinder = once(() => createPlaceFinder(openPlaysOf(subject)));
+  // A "task" here is a place at which templates are evaluated: one host, in a play or before any play. `withTasks`
+  // repeats the callback whenever it has decrypted something that the callback needs.
   return withTasks(subject, { readsFew: withReads }, (listTasks) => {
     const tasks = subject.shown.hosts.flatMap(listTasks);
     const explain = createExplainer(withReads);
     const results = new Map<Leaf, readonly TaskResult[]>();
     for (const leaf of leaves) {
       const { value: node, keys: path } = leaf;
+      // The templates in a secret are not explained.
       if (!hasPublicTemplate(node)) continue;
       const distinct = listDistinct(evaluateInEach(tasks, { node, path }));
       results.set(
         leaf,
         distinct.map(({ task: { evaluator, scope, play } }) => ({
           ...explain(evaluator, { scope, node, path }, 0),
-          place: play && placeOf()(play, scope.host),
+          place: play && getPlaceFinder()(play, scope.host),
         })),
       );
     }
@@ -90,7 +98,8 @@ function createExplainer(withReads: boolean): Explainer {
   const explain: Explainer = (evaluator, value, depth) => {
     const result = evaluateValue(evaluator, value.scope, value);
     const seen = memo(explained, value.scope, () => new Set<Node>());
-    if (!withReads || depth > maxDepth || (depth > 0 && seen.has(value.node))) return result;
+    const isExplainedElsewhere = depth > 0 && seen.has(value.node);
+    if (!withReads || depth > maxDepth || isExplainedElsewhere) return result;
     seen.add(value.node);
     const reads = listReads(evaluator, value.scope, value).map((read) => ({
       read,
@@ -106,15 +115,18 @@ function createExplainer(withReads: boolean): Explainer {
   return explain;
 }
 
-/** Where the value is set that a template reads. A map has one origin for each layer that contributes to it. */
+/**
+ * Finds the *layers*, maps of variables such as a file of `group_vars`, that set the value which a template reads. A
+ * map has one origin for each layer that contributes to it.
+ */
 function findOrigins({ scope, path }: Read): ExplainedRead['origins'] {
   // A list is set as a whole, so the path ends before its first index.
   const index = path.findIndex((key) => typeof key === 'number');
   const [name = '', ...below] = (index < 0 ? path : path.slice(0, index)).map(String);
   const layers = scope.variables.listLayers?.(name) ?? [];
-  // A typed inventory may spell the variable otherwise than Ansible, and its layers have that spelling.
-  const isSpelled = layers.some(({ vars }) => findEntry(vars, name) !== undefined);
-  const key = isSpelled
+  // A typed inventory may write `http-port` for the `http_port` of Ansible, and its layers have that spelling.
+  const hasAnsibleSpelling = layers.some(({ vars }) => findEntry(vars, name) !== undefined);
+  const key = hasAnsibleSpelling
     ? name
     : spelledKeys(layers, []).find((spelling) => safeName(spelling) === name);
   const keys = [key ?? name, ...below];

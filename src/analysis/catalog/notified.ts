@@ -1,7 +1,14 @@
 /**
- * Decides which handlers run on a host. The interpreter of plays lists every handler at each *flush*, a time at which
- * Ansible runs the notified ones: the end of a section of the play, or `meta: flush_handlers`. This file follows the
- * `notify` of the host's calls, and keeps only the handlers that these may reach.
+ * Decides which handlers run on one host. The input is the *steps* of a play, about one for each task, which are the
+ * same for all hosts. They include the handlers at each *flush*: the end of a section of the play, or
+ * `meta: flush_handlers`.
+ *
+ *     - apt: {name: nginx}
+ *       when: is_proxy
+ *       notify: restart nginx    # the handler is kept only for the hosts that may run this task
+ *
+ * The output is the *entries* of the host. An entry is a call of a module, a skipped task, or something that could not
+ * be read.
  */
 import { countBefore } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -33,7 +40,7 @@ interface HostSteps {
   readonly host: string;
   /** All entries of a step. It is asked once for each step that is listed. */
   readonly entriesOf: (step: Step) => readonly Entry[];
-  /** Only its calls, or why it is skipped. */
+  /** Only the calls of a step, or the entry that says why it is skipped. */
   readonly callsOf: (step: Step) => readonly Entry[];
   readonly nameOfHandler: (handler: Step) => string;
 }
@@ -49,7 +56,9 @@ interface Notification {
 /** Gives the entries of the steps in their order, with only those of the handlers that may run. */
 export function withNotified(steps: readonly Step[], view: HostSteps): readonly Entry[] {
   const entries: Entry[] = [];
+  // The remarks for the user that are added to the notifying calls at the end.
   const notes = new Map<Entry, Set<string>>();
+  // The notifications that no flush has certainly used up.
   let pending: Notification[] = [];
 
   const add = (entry: Entry): void => {
@@ -59,23 +68,26 @@ export function withNotified(steps: readonly Step[], view: HostSteps): readonly 
   };
   const note = (call: Call, text: string): unknown => memo(notes, call, () => new Set()).add(text);
   // Each group is one step outside the handlers, or all steps of one flush.
-  for (const group of groupedBy(steps, (step) => flushOf(step) ?? step).values()) {
-    const flush = flushOf(group[0]);
+  for (const stepGroup of groupedBy(steps, (step) => flushOf(step) ?? step).values()) {
+    const flush = flushOf(stepGroup[0]);
     if (flush === undefined) {
-      view.entriesOf(group[0]).forEach(add);
+      view.entriesOf(stepGroup[0]).forEach(add);
       continue;
     }
-    const happens = judgeFlush(flush, group[0], view.callsOf);
+    const flushHappens = judgeFlush(flush, stepGroup[0], view.callsOf);
     const notifiedBefore = new Set(pending.map(({ name }) => name));
     // A task that could not be read may notify any handler.
     const mayAllBeNotified = flush.isLast && entries.some(hidesTasks);
-    if (happens !== 'no') runHandlers(group, view, { pending, mayAllBeNotified, add, note });
+    if (flushHappens !== 'no')
+      runHandlers(stepGroup, view, { pending, mayAllBeNotified, add, note });
     // What a handler has notified may wait for the next flush.
-    if (happens === 'yes') pending = pending.filter(({ name }) => !notifiedBefore.has(name));
+    if (flushHappens === 'yes') pending = pending.filter(({ name }) => !notifiedBefore.has(name));
   }
   return entries.map((entry) => {
-    const added = notes.get(entry);
-    return added && entry.kind === 'call' ? { ...entry, notes: [...entry.notes, ...added] } : entry;
+    const addedNotes = notes.get(entry);
+    return addedNotes && entry.kind === 'call'
+      ? { ...entry, notes: [...entry.notes, ...addedNotes] }
+      : entry;
   });
 }
 
@@ -108,6 +120,7 @@ interface FlushState {
   readonly note: (call: Call, text: string) => void;
 }
 
+/** The condition that a call gets if Ansible may run another handler of the same name instead. */
 const pickedCondition = { written: 'Ansible picks it among the handlers of that name', inputs: [] };
 
 /**
@@ -115,7 +128,8 @@ const pickedCondition = { written: 'Ansible picks it among the handlers of that 
  * repeats until no more are reached.
  */
 function runHandlers(steps: readonly Step[], view: HostSteps, state: FlushState): void {
-  // The handlers that have not run yet, each with its steps. One that includes a file has several.
+  // The handlers that have not run yet, each with its steps. One that includes a file has several. A step that belongs
+  // to no handler, such as the start of a file of handlers, is a key of its own.
   const waiting = new Map(groupedBy(steps, (step) => findHandler(step) ?? step));
   const handlers = [...waiting.keys()].filter((step) => findHandler(step) === step);
   const listPicked = followNotifications(handlers, view, state);
@@ -130,15 +144,15 @@ function runHandlers(steps: readonly Step[], view: HostSteps, state: FlushState)
       isCoveredBy(view.callsOf(step), view.callsOf(counterpart))
     );
   };
-  for (let count = -1; count !== waiting.size;) {
-    count = waiting.size;
-    for (const [handler, inside] of waiting) {
+  for (let waitingBefore = -1; waitingBefore !== waiting.size;) {
+    waitingBefore = waiting.size;
+    for (const [handler, handlerSteps] of waiting) {
       // Undefined if nothing has notified the handler, and false if Ansible may pick another.
-      // A step that is no handler, such as the start of a file of handlers, always counts.
+      // A step that is no handler always counts.
       const isSure = findHandler(handler) === undefined || listPicked().get(handler);
       if (isSure === undefined) continue;
       waiting.delete(handler);
-      for (const entry of inside.filter((step) => !isRepeat(step)).flatMap(view.entriesOf))
+      for (const entry of handlerSteps.filter((step) => !isRepeat(step)).flatMap(view.entriesOf))
         if (entry.kind === 'call' && !isSure)
           state.add({ ...entry, conditions: [...entry.conditions, pickedCondition] });
         else if (entry.kind !== 'skipped') state.add(entry);
@@ -155,28 +169,33 @@ function followNotifications(
   view: HostSteps,
   { pending, mayAllBeNotified, note }: FlushState,
 ): () => ReadonlyMap<Step, boolean> {
+  // `pick(name, time)` gives the handlers that a notification may reach. A *time* is a position among the steps, and a
+  // role lasts from its `time` to its `until`.
   const pick = createPicker(handlers, {
     nameOf: view.nameOfHandler,
     // An included role is loaded if the task is inside it, or if the host takes the include whenever it runs the play.
     isLoaded: (role, time) =>
       !isIncluded(role) ||
       (role.time < time && time < role.until) ||
-      // The condition at depth 0 is that of the play itself.
+      // These are the undecided conditions on the way to the role. The one at depth 0 is that of the play itself.
       findEntryDoubts(role, view.host)?.every(({ depth }) => depth === 0) === true,
   });
   const picked = new Map<Step, boolean>();
-  const add = (name: string, time: number): readonly Step[] =>
-    Array.from(pick(name, time), ([handler, isSure]) => {
+  /** Records in `picked` the handlers that a name reaches at a time, and returns them. */
+  const notify = (name: string, time: number): readonly Step[] => {
+    const reached = pick(name, time);
+    for (const [handler, isSure] of reached)
       picked.set(handler, isSure || picked.get(handler) === true);
-      return handler;
-    });
+    return [...reached.keys()];
+  };
   // If any handler may be notified, each name and topic counts as notified after all tasks.
   for (const handler of mayAllBeNotified ? handlers : []) {
     const name = view.nameOfHandler(handler);
+    // A handler without a name, or with one that only a run knows, cannot be looked up, and counts as it is.
     if (name === '' || showsHole(name)) picked.set(handler, true);
-    else for (const wanted of [name, ...listTopics(handler)]) add(wanted, Infinity);
+    else for (const wanted of [name, ...listTopics(handler)]) notify(wanted, Infinity);
   }
-  const answers = new Map<string, readonly Step[]>();
+  const reachedByKey = new Map<string, readonly Step[]>();
   // The times at which a role with handlers is loaded, starts or ends. Only then can a name begin to reach other
   // handlers.
   const roleBorders = handlers
@@ -184,19 +203,19 @@ function followNotifications(
     .flatMap(({ since, role }) => [Math.max(since, -1), role.time, role.until - 1])
     .sort((left, right) => left - right);
   // `pending` grows while handlers run, so each call goes on where the last one has ended.
-  let next = 0;
+  let followedCount = 0;
   return () => {
-    for (const notification of pending.slice(next)) {
+    for (const notification of pending.slice(followedCount)) {
       const { name, call, isSeen } = notification;
       const { time } = call.step;
       // All tasks between the same two borders reach the same handlers by a name, so they share the answer.
       const key = `${countBefore(roleBorders, (border) => border < time)} ${name}`;
-      const reached = memo(answers, key, () => add(name, time));
+      const reached = memo(reachedByKey, key, () => notify(name, time));
       const text = isSeen ? undefined : describeOtherUse(call.step, reached, view);
       if (text !== undefined) note(call, text);
       notification.isSeen = true;
     }
-    next = pending.length;
+    followedCount = pending.length;
     return picked;
   };
 }

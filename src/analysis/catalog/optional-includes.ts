@@ -20,11 +20,13 @@ import { callOf, findLastRegister } from './keywords.js';
 import { listWhens } from './refused-conditions.js';
 
 /**
- * Whether the file that a step cannot read is an optional one, which the project lacks for this host. The include then
- * reads nothing. A file that Git ignores does not count, since it may exist on the machine that runs the play.
+ * Whether a file that a task (`step`) cannot read is an optional one, which the project lacks for this host. `gap` is
+ * the note about that file. The include then reads nothing. A file that Git ignores does not count, since it may exist
+ * on the machine that runs the play.
  */
 export function isAbsentOption(gap: Gap, step: Step, host: string): boolean {
   const { task } = step;
+  // The file may be in a submodule that is not checked out, and an import is loaded whatever its `when` says.
   if (task === undefined || gap.submodule !== undefined || task.action.startsWith('import'))
     return false;
   if (!includesTasks(task) && task.action !== 'include_vars') return false;
@@ -33,6 +35,7 @@ export function isAbsentOption(gap: Gap, step: Step, host: string): boolean {
   return listGuardingResults(step).some((result) => {
     const path = findTestedPath(step, host, result);
     if (path === undefined) return false;
+    // The task takes the path from the result of `stat`, or else writes the name of the same file again.
     if (written === `{{${result}.stat.path}}`) return isAbsent(step, subfolder, path);
     return (
       gap.kind === 'missing-file' &&
@@ -51,6 +54,7 @@ const existenceTest =
 
 /** The registered results that must have found their file for a step to run. */
 function listGuardingResults(step: Step): readonly string[] {
+  // With `or`, `if` or `not`, the task may run although the file is missing.
   return listWhens(step)
     .flatMap((condition) => textOf(condition) ?? [])
     .filter((code) => !/\b(?:or|if|not)\b/.test(code))
@@ -73,6 +77,7 @@ function findTestedPath(step: Step, host: string, result: string): string | unde
 /** Whether a file is certainly absent from each path at which Ansible looks for it. */
 function isAbsent(step: Step, subfolder: string, name: string): boolean {
   const { project } = step.run;
+  // `explainKeptOut` says why a file may exist elsewhere although this checkout lacks it, as an ignored one may.
   const isAbsentAt = (path: string): boolean =>
     !project.files.exists(path) && explainKeptOut(project, path) === undefined;
   return (

@@ -1,10 +1,12 @@
 /**
- * Lists what each step of a run may read, from its text alone. The results are *words*: names of variables, and marks
- * for files, groups and the like (see `words.ts`). `diff` evaluates a step only if a change has one of its words.
+ * Lists what each *step* of a run (a task, or the start of a play, role or file) may read, from its text alone. `diff`
+ * evaluates a step only if something that it reads has changed. Each such thing is a string, called a *word*:
  *
  *     - template: {src: motd.j2, dest: "{{ root }}/motd"}
  *
- * This task reads `root`, the file `motd.j2`, and each variable in that file.
+ * This task has the words `root` and `file /…/motd.j2`, and one for each variable in that file. Where the text does not
+ * show what is read, broad words stand in: `anyVariable`, `nearFile` for any file on the search path, `unreadCode` for
+ * both, and `unknownTemplate`, which adds other hosts and groups. `words.ts` has the full list.
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import { nodeAt, entriesOf } from '../../formats/yaml/look-up.js';
@@ -61,7 +63,9 @@ export const roleParameters = 'role parameters';
 /** The keys of a play or block that hold its tasks, such as `pre_tasks` or `rescue`. */
 const keyOfTasks = /^(?:block|rescue|always|(?:pre_|post_)?tasks|handlers|roles)$/;
 
-/** The YAML of a step and of the plays, roles and blocks around it, without the tasks inside these. */
+/**
+ * The YAML of a step and of the plays, roles and blocks around it (`scope.keywords`), without the tasks inside these.
+ */
 function listWritten({ kind, node, scope }: Step, except: readonly Node[] = []): readonly Node[] {
   return [...new Set(kind === 'file' ? scope.keywords : [...scope.keywords, node])]
     .filter((written) => !except.includes(written))
@@ -78,6 +82,7 @@ export function listOwnWritten(step: Step): readonly Node[] {
  * their own.
  */
 const withoutTasks = oncePerObject((node: Node): Node => {
+  // The entry of a role has no tasks, and any of its keys may be a parameter.
   if (nodeAt(node, 'role') !== undefined) return node;
   const isPlay = nodeAt(node, 'hosts') !== undefined;
   return filterEntries(
@@ -86,18 +91,18 @@ const withoutTasks = oncePerObject((node: Node): Node => {
   );
 });
 
-/** A string in a condition, whose templates may have quotes of their own. */
+/** Matches a string in a condition, whose templates may have quotes of their own, as in `'{{ a['b'] }}'`. */
 const quotedString = /(['"])(?:\{\{[^{}]*\}\}|\{(?!\{)|\\.|(?!\1)[^\\{])*\1/gs;
 
-/** False if all templates of a condition are in quotes and so give mere text, as in `'done' in '{{ result.stdout }}'`. */
+/**
+ * Whether the templates in a condition may give code, which Ansible then evaluates. That is not so if all are in
+ * quotes, as in `'done' in '{{ result.stdout }}'`.
+ */
 function computesCode(condition: Node): boolean {
   return stringsIn([condition]).some((text) => isTemplated(text.replaceAll(quotedString, '')));
 }
 
-/**
- * The keys whose values are no paths, although a folder may have the same name, as `scripts/dns` has that of the role
- * `dns`.
- */
+/** The keys whose values are never paths. `role: dns` does not read the folder `scripts/dns`, for example. */
 const labelKey = /^(?:role|tags|delegate_to|(?:become|remote)_user|[\w.]*(?:include|import)_role)$/;
 
 function withoutFolders(words: Words): Words {
@@ -110,6 +115,7 @@ const keywordReader = oncePerObject((project: Project) =>
     const { ofValue } = wordsIn(project);
     if (node.kind !== 'map') return withoutFolders(ofValue(node));
     return node.entries.flatMap(({ key, value }) => {
+      // A fixed `name` is only a label.
       if (key === 'name' && !containsTemplate(value)) return [];
       // Keys such as `failed_when` and `ansible.builtin.assert` hold expressions without braces, and so may `apply`.
       const isCode =
@@ -127,6 +133,7 @@ const keywordReader = oncePerObject((project: Project) =>
         return [...words, anyVariable];
       // With a key such as `run_once` or `ansible.builtin.pause`, only the first host of the play runs the task.
       if (/(?:^|\.)(?:run_once|pause|add_host)$/.test(key)) return [...words, playHosts];
+      // `with_fileglob` reads what the lookup `fileglob` does.
       return key.startsWith('with_')
         ? [...words, ...wordsOfLookup(key.slice('with_'.length), false)]
         : words;
@@ -164,8 +171,9 @@ export const listReads = oncePerObject((step: Step): readonly Words[] => {
 });
 
 /**
- * A *stop* is a place at which `diff` compares calls (`stops.ts`). This gives the words that it has beside those of its
- * step: for a role or file that was `missed`, for the check of a role's arguments, and for the configs of services.
+ * The words of a *stop*, a place at which `diff` compares two revisions, beyond those of its step. Three stops have
+ * some: a role or file that could not be read (`missed`), the start of a role with `argument_specs`, and the
+ * `components` of the services of a typed inventory, which render their configs.
  */
 export function listOwnReads(catalog: Catalog, { kind, step, missed }: Stop): Words {
   const { project } = catalog.interpreter;
@@ -196,6 +204,7 @@ function listSourceWords(step: Step, task: Task): Words {
   const { project, keep } = step.run.interpreter;
   const { module, entries, freeForm } = callOf(task);
   if (namesNoFile(module)) return [];
+  // An action plugin of the project, or a module with a computed name, may read anything.
   if (isOwnAction(step, module) || isTemplated(module)) return unknownTemplate;
   const args = nodeAt(task.node, 'args');
   const allArguments = [...entries, ...entriesOf(args)];
@@ -209,6 +218,7 @@ function listSourceWords(step: Step, task: Task): Words {
   if (names.length === 0) return module === 'template' ? unknownTemplate : [];
   // With other delimiters, any text of the template may be code.
   const isCode = allArguments.some(({ key }) => key.endsWith('_start_string'));
+  // The words of a source that was found. A folder stands for any file in it.
   const ofPath = (path: string): Words => {
     if (!project.files.isFile(path))
       return [folderWord(basename(path)), ...(mayRender(module) ? unknownTemplate : [nearFile])];
@@ -216,15 +226,18 @@ function listSourceWords(step: Step, task: Task): Words {
       ? wordsIn(project).ofTemplate(path, isCode)
       : [wordOfPath(project.files.realPath(path))];
   };
+  // A computed name stands for the files that fit it. If the file is rendered, its content counts too, and so the name
+  // must be resolved.
   if (names.some(isTemplated)) {
     if (!mayRender(module)) return names.map((name) => wordOfComputed('near', name));
     const paths =
       module === 'template' && freeForm === undefined ? resolveSources(step) : undefined;
     return paths?.flatMap(ofPath) ?? unknownTemplate;
   }
-  // The same task finds other files in another playbook or role.
+  // The result is cached for each folder of playbooks and chain of roles, since the same task finds other files in
+  // each.
   return keep(task, `words ${step.play.folder.path} ${keyOfRoles(step)}`, () =>
-    // Each word may name a file, as in `script: setup.sh --force`.
+    // Each part between spaces may name a file, as in `script: setup.sh --force`.
     [...new Set(names.flatMap((name) => [name, ...name.split(/\s+/)]))]
       .flatMap((name) => (name === '' ? [] : locateFile(step, name)))
       .filter((path) => project.files.admits(path))
@@ -242,14 +255,18 @@ function resolveSources(step: Step): readonly string[] | undefined {
   });
 }
 
-/** Joins what `list` gives for each host that gets to a step. Undefined if it gives undefined for any. */
+/** The union of what `list` gives for the hosts that get to a step. Undefined if it gives undefined for any. */
 function joinForHosts(step: Step, list: (host: string) => Words | undefined): Words | undefined {
   const { share, classify } = step.run.interpreter.sharing;
   // Hosts that are alike share one list, so `classify` has each distinct list once, as a key.
   return anyOf([...classify(share(list), () => listArriving(step)).keys()]);
 }
 
-/** For a `set_fact` that loops over a map: the keys that this may have, and the variables that are made from them. */
+/**
+ * For a `set_fact` that loops over a map, as `"{{ item.key }}": "{{ item.value }}"` with `with_dict` does: the keys
+ * that the map may have, and the variables that are made from them. Undefined for other steps, and if the keys are not
+ * known.
+ */
 export const listLoopWords = oncePerObject((step: Step): Words | undefined => {
   if (step.task === undefined || readMapLoop(step.task) === undefined) return undefined;
   return joinForHosts(step, (host) => {

@@ -1,11 +1,12 @@
 /**
- * Lists what each step of a run may set or load for later steps, from its text alone. A *step* is a task, or the start of
- * a play, role or file. `diff` uses this to follow an edit: if a `set_fact` of `port` differs, so may each later step
- * that reads `port`.
+ * Lists what each *step* of a run (a task, or the start of a play, role or file) may set for later steps, from its text
+ * alone. `diff` uses this to follow an edit: if the first task here differs, so may the second.
  *
- * The results are *words*, the strings by which `diff` matches writers with the readers of `step-reads.ts`. Most words
- * are names of variables. Two stand for other effects: `courseOfRun` for which hosts run which plays, and `wordOfRole`
- * for whether a role has run.
+ *     - set_fact: {port: 8080}               # writes `port`
+ *     - debug: {msg: "{{ port }}"}           # reads `port`, as `step-reads.ts` finds
+ *
+ * Writers and readers are matched by strings, called *words*. Most words are names of variables. Two stand for other
+ * effects: `courseOfRun` for which hosts run which plays, and `wordOfRole` for whether a role has run.
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
@@ -32,29 +33,14 @@ export interface Writes {
   /** The variables that it sets or loads. An edit of the step may change any of them. */
   readonly variables: Words;
   /**
-   * The `variables` that later steps may see change if the step is not edited, but reads something that has changed.
-   * These are all of them, except that a private role (`isPrivateRole`) passes on only its parameters.
+   * The part of `variables` that may change for later steps if this step is not edited, but reads something that has
+   * changed. That is all of them, except that an included role without `public: true` passes on only its parameters.
    */
   readonly passedOn: Words;
   /** The names that it registers, and the words for its other effects, such as a change of the groups. */
   readonly others: Words;
   /** True if these writes also reach other hosts than the one that runs the step. */
   readonly isShared: boolean;
-}
-
-/**
- * The names that `set_fact` sets. `setsUnlisted` is true for a step that may set variables whose names we cannot list: a
- * `set_fact` that computes them, or an `include_vars` with too many candidates to parse.
- */
-function listFacts(step: Step): { readonly facts: Words; readonly setsUnlisted: boolean } {
-  if (step.task?.action !== 'set_fact')
-    return {
-      facts: [],
-      setsUnlisted: listFileSets(step).some(({ paths: unparsedPaths }) => unparsedPaths),
-    };
-  // A loop over a map may make a variable of each key. Otherwise, the arguments of the task are the names.
-  const facts = listLoopWords(step) ?? listAssigned(step.task).map(({ key }) => key);
-  return { facts, setsUnlisted: facts.length === 0 || facts.some(isTemplated) };
 }
 
 /** The words of the roles that Ansible may skip somewhere in a run, because it has run them before. */
@@ -66,8 +52,8 @@ export const listWrites = oncePerObject((step: Step): Writes => {
   const { task, use, kind, node } = step;
   const action = task?.action ?? '';
   const { facts, setsUnlisted } = listFacts(step);
-  // `group_by` and `add_host` change the groups. `meta: end_host` ends a play for a host, and `meta: "{{ action }}"` may.
-  // Unlisted variables have no words, so they count as such a change too, which every later step reads.
+  // `group_by` and `add_host` change the groups. `meta: end_host` ends a play for a host, and `meta: "{{ action }}"`
+  // may. Every step reads `courseOfRun`, so that word also serves for variables whose names cannot be listed.
   const changesCourse =
     setsUnlisted ||
     /^(?:group_by|add_host)$/.test(action) ||
@@ -95,6 +81,21 @@ export const listWrites = oncePerObject((step: Step): Writes => {
   };
 });
 
+/**
+ * The names that `set_fact` sets. `setsUnlisted` is true for a step that may set variables whose names we cannot list:
+ * a `set_fact` that computes them, or an `include_vars` with too many candidates to parse.
+ */
+function listFacts(step: Step): { readonly facts: Words; readonly setsUnlisted: boolean } {
+  if (step.task?.action !== 'set_fact')
+    return {
+      facts: [],
+      setsUnlisted: listFileSets(step).some(({ paths: unparsedPaths }) => unparsedPaths),
+    };
+  // A loop over a map may make a variable of each key. Otherwise, the arguments of the task are the names.
+  const facts = listLoopWords(step) ?? listAssigned(step.task).map(({ key }) => key);
+  return { facts, setsUnlisted: facts.length === 0 || facts.some(isTemplated) };
+}
+
 function listKeys(maps: readonly MapNode[]): Words {
   return maps.flatMap(({ entries }) => entries.map(({ key }) => key));
 }
@@ -120,21 +121,24 @@ export const listDefinitions = oncePerObject((step: Step): readonly MapNode[] =>
   const toMaps = (layers: readonly PlayLayer[]): readonly MapNode[] =>
     layers.flatMap(({ vars, holds: nestedPaths = [], result: unknownValue }) => {
       const contents = nestedPaths.flatMap((path) => parse(path));
-      // If the value of `x` is unknown, `vars` does not show what it reads. So each file also gives a map `{x: content}`.
+      // If the value of `x` is unknown, `vars` does not show what it reads. So each file also gives `{x: content}`.
       const underName = unknownValue
         ? contents.map((content) => mapAt(vars, [[vars.entries[0]?.key ?? '', content]]))
         : [];
       return [vars, ...contents, ...underName];
     });
+  // A role loads its `defaults/` and `vars/`.
   if (kind === 'role') return toMaps(listRoleLayers(step));
+  // A task loads the files of its `include_vars`.
   if (kind !== 'play')
     return listFileSets(step).flatMap(
       (fileSet) =>
         // Of too many candidates to parse, only those with templates are needed, since the others read nothing.
         fileSet.paths?.flatMap((path) => parse(path, isTemplated)) ?? toMaps(fileSet(allNames)),
     );
+  // A play loads its `vars` and `vars_files`. The name of such a file may be a template, so it is resolved for each
+  // host, at the start and at the end of the play.
   const hosts = nodeAt(step.node, 'vars_files') === undefined ? [] : [...run.listHosts()];
-  // A name in `vars_files` may be a template, so it is resolved for each host, at the start and at the end of the play.
   const ofFiles = new Set(
     hosts.flatMap((host) =>
       [step, endOf(run)].flatMap((reader) => listVarsFiles({ step: reader, host }, allNames)),
@@ -162,19 +166,20 @@ export function listLoadedPaths(step: Step): Readonly<Record<'all' | 'holds', re
 }
 
 /**
- * The sets of files that an `include_vars` may load, since each host and each item of its loop may name others. A set
- * is a function that parses its files, and gives their layers. It also has the property `paths` if the files are too
- * many to parse, and is then not called here.
+ * The sets of files that an `include_vars` may load. There may be several, since each host and each item of its loop
+ * may name other files. `fileSet(allNames)` parses the files of a set and gives their variables. A set with too many
+ * files to parse has `fileSet.paths`, which is then used instead.
  */
 function listFileSets(step: Step): readonly Stack[] {
   if (step.task?.action !== 'include_vars') return [];
-  // `guesses` gives all that the task may load, without deciding its conditions for a particular host.
+  // The interpreter has recorded each `include_vars` in `state.loaded`. The `guesses` of that record are all that the
+  // task may load, whatever its conditions give.
   return findWriteOf(step, step.run.state.loaded.find(allNames))?.guesses(noHost) ?? [];
 }
 
 /**
- * The task that has registered a name last, if every host that gets to the step has passed it. The earlier tasks that
- * register the same name then do not matter.
+ * The last task before `step` that registers a name, if every host that gets to `step` has passed it. The earlier tasks
+ * that register the same name then do not matter.
  */
 export function findRegistering(step: Step, name: string): Step | undefined {
   const write = step.task && findLastRegister(step, name);

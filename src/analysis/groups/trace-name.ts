@@ -1,11 +1,15 @@
 /**
- * Follows a computed name back to the values that it may have, to see whether one of them is a certain group:
+ * Finds out whether a computed name may be that of a given group, by following variables back to their written values.
+ * For the group `web`, tracing `item.value.group` leads to the first line:
  *
- *     services: {api: {group: web}}                  # holds the name
+ *     services: {api: {group: web}}
  *     loop: "{{ services | dict2items }}"
- *     when: item.value.group in group_names          # gets it
+ *     when: item.value.group in group_names
  *
- * It needs no hosts, so every definition of a variable counts, whichever would win. A secret is never compared, since
+ * On the way back, `keys` say which part of the current value becomes the name: `['value', 'group']` at `item`. Among
+ * them, `null` stands for any key or index.
+ *
+ * No host is involved, so every definition of a variable counts, whichever would win. A secret is never compared, since
  * the answer would reveal it.
  */
 import { memo } from '../../base/data/memo.js';
@@ -32,6 +36,7 @@ import { lastOfEach } from '../../base/data/distinct.js';
 /** A place at which the name is written, or a wildcard that fits it. */
 interface Origin {
   readonly span: Span;
+  /** True for a pattern of hosts such as `web*`. */
   readonly isWildcard: boolean;
   /** The variable that holds it. Undefined if it is written in the traced value itself. */
   readonly variable?: string | undefined;
@@ -44,9 +49,11 @@ type Finding = Origin | 'open';
 export type Tracer = (name: Expression | Node) => readonly Finding[];
 
 interface NameTrace {
+  /** The names of the group that is searched for. */
   readonly names: readonly string[];
+  /** Gives all values of a variable in the project. An undefined one is not written down, as a fact is not. */
   readonly findValues: ValueFinder;
-  /** What each value or local name has given for some keys. It is empty while that is being traced, which ends cycles. */
+  /** The findings so far, by the traced value or local name, and then by the keys as JSON. */
   readonly traced: Map<object, Map<string, readonly Finding[]>>;
   /** The number of values that are being traced. */
   depth: number;
@@ -64,7 +71,7 @@ export function openTracer(names: readonly string[], findValues: ValueFinder): T
     name.kind === 'expression' ? traceExpression(search, name, []) : traceValue(search, name, []);
 }
 
-/** `keys` lead from the value to the part that is used as a name. `null` stands for any key or index. */
+/** Traces a YAML value. A secret may be any name. */
 function traceValue(search: NameTrace, value: Node, keys: ValueKeys): readonly Finding[] {
   return isRedacted(value)
     ? ['open']
@@ -82,6 +89,7 @@ function traceOnce(
   const byKeys = memo(search.traced, subject, () => new Map<string, readonly Finding[]>());
   const id = JSON.stringify(keys);
   return memo(byKeys, id, () => {
+    // If the value refers to itself, the inner trace gets this empty result.
     byKeys.set(id, []);
     search.depth++;
     const findings = lastOfEach(trace(), keyOfFinding);
@@ -94,7 +102,10 @@ function keyOfFinding(finding: Finding): string {
   return finding === 'open' ? finding : `${finding.span.start} ${finding.span.source.path}`;
 }
 
-/** A list stands for each of its items. `key` and `value` of a map are those that `dict2items` and `with_dict` give. */
+/**
+ * Descends into a list or map along `keys`. A list stands for each of its items. Unless a map has such an entry itself,
+ * `key` and `value` mean its keys and its values, as after `dict2items` or `with_dict`.
+ */
 function traceParts(search: NameTrace, value: Node, keys: ValueKeys): readonly Finding[] {
   const [key, ...rest] = keys;
   if (value.kind === 'list')
@@ -102,39 +113,43 @@ function traceParts(search: NameTrace, value: Node, keys: ValueKeys): readonly F
   if (value.kind !== 'map') return traceText(search, value, keys);
   const withKey = value.entries.filter((entry) => entry.key === key);
   // A map that is used as the name itself gives its keys, as a loop over it does.
-  if (withKey.length === 0 && (key === undefined || key === 'key'))
+  const givesKeys = withKey.length === 0 && (key === undefined || key === 'key');
+  if (givesKeys)
     return value.entries
       .filter((entry) => search.names.includes(entry.key))
       .map((span) => ({ span, isWildcard: false }));
-  const entries =
-    withKey.length === 0 && (key === null || key === 'value') ? value.entries : withKey;
+  const givesAllValues = withKey.length === 0 && (key === null || key === 'value');
+  const entries = givesAllValues ? value.entries : withKey;
   return entries.flatMap((entry) => traceValue(search, entry.value, rest));
 }
 
-/** A text may be a pattern of hosts, or several names with commas, so each of its terms counts. */
+/**
+ * A text may be a pattern of hosts or several names with commas, as `web:db_{{ stage }}` is. Each of its *terms*, here
+ * `web` and `db_{{ stage }}`, may be the name.
+ */
 function traceText(search: NameTrace, node: Node, keys: ValueKeys): readonly Finding[] {
   const value = textOf(node);
   if (value === undefined) return [];
   const code: JinjaCode = { value, span: node, form: 'value' };
-  // A text has no named keys, so it counts only if all keys are `null`. Such an item may be a term that `split` gives.
+  // A text has no part such as `.group`. It can have an index, though, as in `text.split(',')[0]`.
   const hasNoNamedKeys = keys.every((key) => key === null);
   if (!isTemplated(value)) return hasNoNamedKeys ? matchTerms(code, search.names) : [];
   const terms = splitTerms(replaceTemplates(value));
   const termsWithText = terms.map((term) => term.split(wildcard)).filter(hasFixedText);
-  // Each term is a pattern of its fixed parts. One with a single part is written out, and any other only may fit.
-  const inText = termsWithText.flatMap((pattern): readonly Finding[] => {
+  // A `pattern` has the fixed parts of a term. `['web']` is the name itself, while `['db_', '']` only may become it.
+  const inFixedText = termsWithText.flatMap((pattern): readonly Finding[] => {
     if (!hasNoNamedKeys || !search.names.some((name) => fitsPattern(pattern, name))) return [];
     return [pattern.length > 1 ? 'open' : { span: node, isWildcard: false }];
   });
-  if (termsWithText.length === terms.length) return inText;
+  if (termsWithText.length === terms.length) return inFixedText;
 
   // Some term is wholly a template, so its expressions are followed.
   const outputs = parseCode(code).statements.flatMap((output) =>
     output.type === 'output' ? output.value : [],
   );
-  if (outputs.length === 0 || value.includes('{%')) return [...inText, 'open'];
+  if (outputs.length === 0 || value.includes('{%')) return [...inFixedText, 'open'];
   return [
-    ...inText,
+    ...inFixedText,
     ...outputs.flatMap((output) =>
       traceExpression(search, { kind: 'expression', node: output, code }, keys),
     ),
@@ -142,9 +157,7 @@ function traceText(search: NameTrace, node: Node, keys: ValueKeys): readonly Fin
 }
 
 /**
- * Traces each thing that the result may be made of: a computed text, a string, or a variable. The values of a variable
- * come from the template's own `set` and `for`, or else from the project, where undefined is a value that is not written
- * down.
+ * Traces each source that the result may come from: a computed text such as `"db_" ~ stage`, a string, or a variable.
  */
 function traceExpression(
   search: NameTrace,
@@ -164,7 +177,8 @@ function traceExpression(
     const variable = source.name;
     // `groups.web` gives hosts, while `groups` as a whole gives the names of all groups.
     if (variable === 'groups') return source.keys.length > 0 ? [] : ['open'];
-    // A name from `{% for %}` or `{% set %}` has its values in the same text.
+    // The values of a variable come from the `{% for %}` and `{% set %}` of the same text, or else from the project.
+    // `part` is `key` or `value` for the names in `{% for key, value in … %}`.
     const bindings = listBindings(parseCode(code).statements, source.node);
     const traceLocal = (): readonly Finding[] =>
       bindings.flatMap(({ value, part }) =>

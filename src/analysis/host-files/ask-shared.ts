@@ -1,10 +1,14 @@
-/** Caches what is computed for a step, and shares it among the hosts that are alike. */
+/**
+ * Caches a result for a task (`step`) on a host, and shares it among the hosts that are alike. If the computation reads
+ * only the variable `port`, it runs once for each value of `port`, and not once for each host.
+ */
 import type { Viewpoint } from '../plays/trace.js';
 import { sharedAt } from '../plays/shared-at.js';
 
 /**
- * The result of `compute` for a host. Only the first `compute` for each step and `key` is kept, and it may be called
- * with other hosts later. It must learn about its host only by asking the interpreter of plays.
+ * Returns the result of `compute` for a host. Only the first `compute` for each step and `key` is kept, and is later
+ * called with other hosts. So it must use the viewpoint that it is given, and read that host's variables through the
+ * interpreter of plays, which records the reads to tell which hosts are alike.
  */
 export function askShared<T>(
   { step, host }: Viewpoint,

@@ -11,19 +11,22 @@ import { memo } from '../../base/data/memo.js';
 import { stringAt } from '../playbooks/fields.js';
 
 export interface TaskChoice {
-  /** Whether a file of tasks may have such a task. */
+  /** Whether a file of tasks may have a task that writes one of the paths. */
   readonly hasFile: FileTest;
+  /** Whether a single task may write one of them. */
   readonly hasStep: (step: Step) => boolean;
 }
 
 /** The tasks whose destination or source may be one of these paths, or end with it. */
 export function chooseByPath(paths: readonly string[]): TaskChoice {
-  const fits = ([, key, quoted, single, plain = '']: RegExpMatchArray): boolean => {
-    const value = quoted ?? single ?? plain;
-    // What follows its last template.
-    const fixedEnd = value.slice(value.lastIndexOf(wildcard) + 1);
-    // A source may be found in several folders, and may go into a folder on the host.
-    const end = key === 'src' || /\/[./]/.test(fixedEnd) ? fixedEnd.replace(/^.*\//, '') : fixedEnd;
+  // Takes a match of `pathArgument`, in which each template has become a `wildcard`.
+  const fits = ([, key, doubleQuoted, singleQuoted, plain = '']: RegExpMatchArray): boolean => {
+    const value = doubleQuoted ?? singleQuoted ?? plain;
+    const afterTemplates = value.slice(value.lastIndexOf(wildcard) + 1);
+    // Only the name of the file is compared for a source, which may be copied into a folder on the host, and for a path
+    // with `/.` or `//`, which may be spelled in other ways.
+    const comparesNameOnly = key === 'src' || /\/[./]/.test(afterTemplates);
+    const end = comparesNameOnly ? afterTemplates.replace(/^.*\//, '') : afterTemplates;
     // A block scalar, an alias, an anchor or a tag hides the text, and a source without a dot may be a folder.
     if (/^[|>*&!]/.test(value) || (key === 'src' && !end.includes('.'))) return true;
     return paths.some((path) => path.endsWith(end) || end.endsWith(path));
@@ -46,6 +49,7 @@ export function chooseByDestination(paths: readonly string[]): TaskChoice['hasSt
   return (step) =>
     memo(answers, step.node, () => {
       const dest = stringAt(step.task?.args, 'dest') ?? '';
+      // The fixed start of an absolute destination: `/home` for `/home/{{ item }}`. With `..`, it may lead anywhere.
       const start = dest.includes('..') ? '' : (/^(?:\/\w[\w.-]*)+/.exec(dest)?.[0] ?? '');
       return paths.some((path) => path.startsWith(start)) && hasStep(step);
     });

@@ -1,10 +1,16 @@
 /**
- * Creates the `Tracer`, which handles the values and conditions that only a run decides. It gives their *traces*: lists
- * of all the inputs that they depend on. As long as its trace stays the same, so does a value. This file traces written
- * values and conditions, and limits the depth; `trace-writers.ts` traces tasks and variables.
+ * Lets `diff` compare values and conditions that only a run decides. Each gets a *trace*: a nested list of all the
+ * inputs that it depends on. As long as the trace is the same in two revisions, so is the value.
  *
- * `decisive(label, text)` makes an input of which only the text is compared. The input `anything` says that a value may
- * depend on more than its trace shows.
+ *     - command: "cat {{ path }}"
+ *       register: version
+ *
+ * The value of `version` is unknown, and is a *hole* in any text that uses it. Its trace has the command and the value
+ * of `path`, so an edit of either shows that the text may change.
+ *
+ * This file creates the `Tracer`, and traces written values and conditions. `trace-writers.ts` traces tasks and
+ * variables. Two kinds of input are used here: `decisive(label, text)`, of which only the text is compared, and
+ * `anything`, which says that a value may depend on more than its trace shows.
  */
 import { memo, oncePerObject, once } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
@@ -44,10 +50,16 @@ import { nowhere } from '../../base/source/source.js';
  */
 const maxDepth = 12;
 
-/** Gives the trace of a task that all its readers share. Undefined for a task that may read what the reader sets. */
+/**
+ * Gives the cached trace of a task on a host (a *viewpoint*), which all its readers share. `fact` picks one variable of
+ * a `set_fact`. Undefined for a task that may read what the reader sets.
+ */
 export type SharedTraces = (viewpoint: Viewpoint, fact: string | undefined) => Inputs | undefined;
 
-/** Every task in an included file has the conditions of the include, so those with a loop are decided once for each host. */
+/**
+ * Caches the conditions of includes with a loop, by host and condition. Every task in the included file has these
+ * conditions, so they would otherwise be decided again for each.
+ */
 const decidedLoops = oncePerObject((_engine: Engine) =>
   oncePerObject((_step: Step) => new Map<string, boolean | Inputs>()),
 );
@@ -69,6 +81,10 @@ function traceOnce<T>(traces: Map<string, T | Inputs>, key: string, trace: () =>
   }
 }
 
+/**
+ * `engine` evaluates Jinja. Its `isCompared` is true if two revisions are compared, and only then are whole traces
+ * needed. `open` gives the variables of a task on a host.
+ */
 export function createTracer(
   engine: Engine,
   open: Tracer['open'],
@@ -93,6 +109,7 @@ export function createTracer(
         : atDepth(depth + 1, () => traceValue(engine, scope, name, node)),
     traceName: (scope, name) =>
       tracer.traceValue(scope, name, templateAt(nowhere, `{{ ${name} }}`)),
+    // A condition that cannot be evaluated is traced like a value, and may depend on anything.
     decide: (scope, condition) =>
       decide(engine, scope, condition) ?? [[tracer.traceValue(scope, '', condition), anything]],
     decideAt(viewpoint, condition) {
@@ -100,7 +117,7 @@ export function createTracer(
       const decideHere = (): boolean | Inputs => tracer.decide(open(viewpoint), condition);
       // Only the condition of an include with a loop is judged at a step that is no task.
       if (step.task || !engine.isCompared) return decideHere();
-      // Asking for the name tells the interpreter that the result depends on the host.
+      // This is just `viewpoint.host`. Getting it through `ask` keeps other hosts from sharing the result.
       const host = step.run.interpreter.sharing.ask(String, viewpoint.host);
       return traceOnce(decidedLoops(engine)(step), `${host} ${condition.start}`, () =>
         atDepth(0, decideHere),
@@ -114,16 +131,17 @@ export function createTracer(
         () => (depth >= maxDepth ? [anything] : traceTask(tracer, viewpoint, fact)),
       ),
     readUndecided(viewpoint, name, value) {
-      const followed = followRecipe({ engine, scopes: tracer }, value, viewpoint.host, name);
-      if (followed !== undefined) return followed;
-      // The values that the variable may have. They and its trace are recorded only when an expression reads it, which
-      // then ends as a hole.
+      const partlyKnown = followRecipe({ engine, scopes: tracer }, value, viewpoint.host, name);
+      if (partlyKnown !== undefined) return partlyKnown;
+      // Otherwise the whole value is a hole. Its inputs are the trace of the variable, and the values that it may have.
       const options = optionsOf(value).map((option) =>
         decisive(name, option && !containsTemplate(option) ? keyOfValue(option) : ''),
       );
       const trace = once(() =>
         engine.isCompared ? atDepth(depth + 1, () => traceVariable(tracer, viewpoint, name)) : [],
       );
+      // The callback runs when an expression reads the value. It records the inputs, and ends that expression as
+      // unknown.
       return deferred(() => {
         engine.note([trace(), options]);
         return stopAt(toUnknown(value));
@@ -145,34 +163,40 @@ function traceValue(engine: Engine, scope: TemplateScope, name: string, node: No
       ...listParts(node).map((part) => traceValue(engine, scope, name, part)),
     ];
   }
+  // Within `leniently`, a variable that nothing sets is a hole, and no error.
   const result = engine.leniently(() => engine.renderText(scope, node.value));
-  // A result with a `kind` is a failure, and any other is a list of segments.
+  // A result with a `kind` is a failure. Any other is a list of segments: known texts and values, and holes.
   if ('kind' in result) return [decisive(name, node.value), anything];
   // A template that is one expression keeps the type of its result.
   const [only, second] = result;
   const isOtherType =
     only?.kind === 'value' && second === undefined && typeof only.value !== 'string';
   const text = isOtherType ? undefined : knownText(result);
-  // A known text is compared as if it were written, since a formula counts in place of the other inputs of its list.
+  // A `formula` is compared in place of the other inputs of its list. So a known result compares like a written text,
+  // whichever variables have led to it.
   return text === undefined
     ? inputsOf(result)
     : [inputsOf(result), formula('', [decisive(name, keyOfValue({ ...node, value: text }))])];
 }
 
-/** Whether a condition holds, or else the trace of each open operand of `and`. Undefined if it cannot be evaluated. */
+/**
+ * Whether a condition holds. Undefined if it cannot be evaluated. If only a run decides it, the result has a trace for
+ * each undecided operand of `and`: for `enabled and result.changed` with a true `enabled`, that of `result.changed`.
+ */
 function decide(
   engine: Engine,
   scope: TemplateScope,
   condition: Node,
 ): boolean | Inputs | undefined {
   /** Gives the boolean result of an expression, or its trace if that is not certain, or undefined if it fails. */
-  const test = (expression: Expression): boolean | Inputs | undefined => {
+  const evaluate = (expression: Expression): boolean | Inputs | undefined => {
     const { result, notes } = engine.observe(() =>
       engine.leniently(() => engine.capture(scope, expression)),
     );
     if ('kind' in result) return undefined;
     if (result.unknown) return result.inputs;
     const { value, inputs } = result;
+    // A note says why a real run may get another result, such as another order of the hosts in a group.
     const mayDiffer = [...notes.values()].some((note) => mayChangeOutcome(note, expression.node));
     if (typeof value === 'boolean' && !mayDiffer) return value;
     return [
@@ -182,25 +206,26 @@ function decide(
     ];
   };
   /** The trace of the whole condition, which is tested first. */
-  let whole: Inputs | undefined;
-  // `decideCondition` asks for the negation of each part, which is always a boolean.
-  const negations = new Map<Expression['node'], ReturnType<typeof test>>();
+  let wholeTrace: Inputs | undefined;
+  // `decideCondition` asks about the whole condition and then about its parts. It asks for the negation of each, which
+  // is always a boolean. The answers are kept here by the negated part, to be used again below.
+  const negations = new Map<Expression['node'], ReturnType<typeof evaluate>>();
   const holds = decideCondition(condition, (expression) => {
     const { node } = expression;
-    const result = test(expression);
+    const result = evaluate(expression);
     if (node.type === 'unary') negations.set(node.operand, result);
     if (typeof result !== 'object') return result;
-    // The result is a trace, so this part is open.
-    whole ??= result;
+    // The result is a trace, so only a run decides this part.
+    wholeTrace ??= result;
     return undefined;
   });
   const parsed = parseWhen(condition);
-  if (holds !== undefined || whole === undefined || parsed === undefined) return holds;
-  if (!engine.isCompared || isTemplate(condition)) return [whole];
-  // The condition is open. A comparison gets a trace for each operand of `and`, so that their order does not count.
-  const inputs = whole;
+  if (holds !== undefined || wholeTrace === undefined || parsed === undefined) return holds;
+  if (!engine.isCompared || isTemplate(condition)) return [wholeTrace];
+  // Only a run decides the condition. Each operand of `and` gets its own trace, so that their order does not count.
+  const inputs = wholeTrace;
   return listOperands(parsed.node, 'and').flatMap((operand) => {
-    const result = memo(negations, operand, () => test(negationOf(parsed, operand)));
+    const result = memo(negations, operand, () => evaluate(negationOf(parsed, operand)));
     // If its negation is false, the operand holds.
     return result === false
       ? []
@@ -222,10 +247,13 @@ function followRecipe(
   const recipe = value.kind === 'unknown' || !engine.isOldCore ? recipeOf(value) : undefined;
   if (recipe === undefined) return undefined;
   const { step } = recipe;
+  // A `set_fact` is evaluated once, so `pinResults` marks the results that would differ if it were evaluated again.
   if (recipe.kind === 'fact') {
     const node = hasFlag(step, 'no_log') ? asUnlogged(recipe.node) : recipe.node;
     return engine.convert(node, [name], pinResults(engine, scopes.open({ step, host })));
   }
+  // The value is an item of the loop of an include. It is taken from that iteration, provided that it certainly
+  // happens.
   return readItems(reader, step, host)
     .passes.find(({ index, doubt }) => index === recipe.index && doubt === undefined)
     ?.locals.get(name);

@@ -22,59 +22,67 @@ import {
   type NamePattern,
 } from './name-pattern.js';
 import { findLookup, readAccess } from './read-access.js';
+
 interface GroupOperand {
   /** The node that reads the groups. */
   readonly reader: JinjaNode;
   /** The expression that gives the names, or a pattern of hosts. Undefined if the read takes all groups that fit. */
   readonly operand?: JinjaNode;
-  /** Any group that is read fits one of these. */
+  /** Any group that is read fits one of these patterns, such as `db_*` for `groups["db_" ~ stage]`. */
   readonly patterns: readonly NamePattern[];
 }
 
-/** Only a text that matches has such reads. */
+/** A quick test: a text that does not match reads no groups. */
 export const mayReadGroups = /\bgroup(?:s|_names)\b|inventory_(?:hostnames|tags)/;
 
+/** Lists the reads of groups in a template. Each node of its expressions is tried as the reader. */
 export const listGroupOperands = oncePerObject(
   (statements: readonly JinjaStatement[]): readonly GroupOperand[] => {
     const parents = new Map<JinjaNode, JinjaNode | undefined>();
     walkExpressions(statements, (node, parent) => parents.set(node, parent));
-    /** The expression around a node, beyond those that keep its members, such as `| list` and `.keys()`. */
+    /**
+     * Goes outwards from a list, past whatever keeps its members. For `groups` in `X in groups | list`, `inner` is
+     * `groups | list`, and `outer` is the comparison.
+     */
     const climb = (node: JinjaNode): readonly [inner: JinjaNode, outer: JinjaNode | undefined] => {
       const parent = parents.get(node);
       return parent && keepsMembers(parent, node) ? climb(parent) : [node, parent];
     };
-    // Each node is tried as the reader: first as a lookup of hosts, then as `selectattr`, and last as a list of groups,
-    // for which the expression around it says which groups are read.
     return [...parents.keys()].flatMap((reader): readonly GroupOperand[] => {
-      const toNames = (operand: JinjaNode): GroupOperand => ({
+      const withOperand = (operand: JinjaNode): GroupOperand => ({
         reader,
         operand,
         patterns: listBranches(operand).map(patternOfNode),
       });
       const args = reader.type === 'call' || reader.type === 'filter' ? reader.args.positional : [];
+      // `query('inventory_hostnames', X)`
       if (findLookup(reader) === 'inventory_hostnames')
         return args.slice(1).map((operand) => ({
           reader,
           operand,
           patterns: splitHostPattern(describeHostPattern(operand)),
         }));
-      if (selectsByGroup(args)) return args.slice(2).map(toNames);
-      const list = findListOfGroups(reader, statements);
-      if (list === undefined) return [];
+      // `selectattr('group_names', 'contains', X)`
+      if (selectsByGroup(args)) return args.slice(2).map(withOperand);
+      // If the reader is a variable such as `groups`, the expression around it says which groups are read.
+      const variable = findGroupVariable(reader, statements);
+      if (variable === undefined) return [];
       const [inner, outer] = climb(reader);
       // In `groups.web`, the name is no node of its own, so a string is made for it.
       if (
-        list === 'groups' &&
+        variable === 'groups' &&
         outer?.type === 'attribute' &&
         !/^(?:items|values)$/.test(outer.name)
       )
-        return [toNames({ ...outer, type: 'constant', value: outer.name })];
-      const compared = outer && listCompared(outer, inner, list);
-      if (compared) return compared.map(toNames);
+        return [withOperand({ ...outer, type: 'constant', value: outer.name })];
+      // `groups[X]`, `X in group_names` and the like.
+      const compared = outer && listCompared(outer, inner, variable);
+      if (compared) return compared.map(withOperand);
+      // `groups | select('match', '^web')`
       const selected = outer && readSelection(outer);
       // Any other use of `groups` may read every group. Any other use of `group_names` sees only the groups of its host,
       // and does not count.
-      return selected || list === 'groups' ? [{ reader, patterns: selected ?? [anyName] }] : [];
+      return selected || variable === 'groups' ? [{ reader, patterns: selected ?? [anyName] }] : [];
     });
   },
 );
@@ -88,10 +96,11 @@ function selectsByGroup(args: readonly JinjaNode[]): boolean {
  * Returns `groups`, `group_names` or `inventory_tags` if the node is that variable, and `item` if it is the variable of
  * a loop over one of them.
  */
-function findListOfGroups(
+function findGroupVariable(
   node: JinjaNode,
   statements: readonly JinjaStatement[],
 ): string | undefined {
+  // `steps` are a variable and its keys, each named by a `word`. Only a variable without keys counts.
   const [only, second] = readAccess(node)?.steps ?? [];
   if (only === undefined || second !== undefined) return undefined;
   if (/^(?:groups|group_names|inventory_tags)$/.test(only.word ?? '')) return only.word;
@@ -100,12 +109,13 @@ function findListOfGroups(
     : undefined;
 }
 
+/** The names of the loop variables in loops such as `{% for name in group_names %}`. */
 const listLoopsOverGroups = oncePerObject(
   (statements: readonly JinjaStatement[]): ReadonlySet<string | undefined> => {
     const names = new Set<string | undefined>();
     walkStatements(statements, (loop) => {
-      // Without statements, `findListOfGroups` does not ask for the loops again.
-      if (loop.type === 'for' && findListOfGroups(loop.iterable, []))
+      // Without statements, `findGroupVariable` does not ask for the loops again.
+      if (loop.type === 'for' && findGroupVariable(loop.iterable, []))
         names.add(loop.targets.names[0]);
     });
     return names;
@@ -121,36 +131,39 @@ function keepsMembers(outer: JinjaNode, inner: JinjaNode): boolean {
   );
 }
 
+/** The filters and tests that compare the members of a list with their operand, or look them up in it. */
 const comparesMembers =
   /^(?:intersect|difference|extract|in|eq|equalto|==|contains|subset|superset)$/;
 
 /**
- * The operands that `outer` looks up in a list of groups, or compares with it. `name` is the result of
- * `findListOfGroups`. Undefined if `outer` does something else.
+ * The operands that `outer` looks up in `list`, or compares with it. `variable` is what `findGroupVariable` has said
+ * about that list. Undefined if `outer` does something else.
  */
 function listCompared(
   outer: JinjaNode,
   list: JinjaNode,
-  name: string,
+  variable: string,
 ): readonly JinjaNode[] | undefined {
-  const others = partsOf(outer).filter((part) => part !== list);
-  if (outer.type === 'compare') return others;
-  if (name === 'item') return [];
+  const operands = partsOf(outer).filter((part) => part !== list);
+  if (outer.type === 'compare') return operands;
+  // The variable of a loop is a single name, so only a comparison such as `name == 'web'` names a group.
+  if (variable === 'item') return [];
+  // `groups[X]` or `groups.get(X)`. An index into `group_names` names no group.
   const isKey =
     (outer.type === 'item' && outer.object === list) ||
     (outer.type === 'call' && outer.callee === list);
-  if (isKey) return name === 'groups' ? others.slice(0, 1) : undefined;
+  if (isKey) return variable === 'groups' ? operands.slice(0, 1) : undefined;
   if (outer.type !== 'filter' && outer.type !== 'test') return undefined;
   // `map`, `select` and `reject` name their filter or test in their first argument, as in `select('in', group_names)`.
   const pluginName = /^(?:map|select|reject)$/.test(outer.name)
     ? outer.args.positional[0]
     : undefined;
   return comparesMembers.test(shortPluginName(stringOf(pluginName) ?? outer.name))
-    ? others.filter((part) => part !== pluginName).slice(0, 1)
+    ? operands.filter((part) => part !== pluginName).slice(0, 1)
     : undefined;
 }
 
-/** What `| select('match', EXPRESSION)` lets through. */
+/** The patterns of the names that `| select('match', REGEX)` lets through. With a further option, any name may pass. */
 function readSelection(node: JinjaNode): readonly NamePattern[] | undefined {
   const [test, regex, option] =
     node.type === 'filter' && node.name === 'select' ? partsOf(node).slice(1) : [];
@@ -170,7 +183,10 @@ export function listBranches(node: JinjaNode): readonly JinjaNode[] {
   return isChoice ? partsOf(node).flatMap(listBranches) : [node];
 }
 
-/** The pattern of hosts that an expression gives, with `wildcard` for what is computed. The members of a group are hosts. */
+/**
+ * The pattern of hosts that an expression gives, with `wildcard` for what is computed. A branch such as `groups.web` is
+ * left out, since it gives names of hosts and not of groups.
+ */
 export function describeHostPattern(expression: JinjaNode): string {
   return listBranches(expression)
     .filter((branch) => !givesMembers(branch))

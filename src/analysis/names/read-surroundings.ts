@@ -32,7 +32,7 @@ export function isTestedAround(project: Project, file: string, tested: string): 
 
   function isTestedAt({ source: { path }, start }: Node): boolean {
     const { root } = project.files.parseIf(path);
-    // `testedAt` has what the conditions of this file have tested, by the start of each task or entry.
+    // `testedAt` maps the offset of each task or entry to the names that the conditions in its own file have tested.
     const inFile = root && readTaskFile(root).testedAt.get(start);
     return holds(inFile, tested) || isTestedAround(project, path, tested);
   }
@@ -40,15 +40,19 @@ export function isTestedAround(project: Project, file: string, tested: string): 
 
 const answersOf = oncePerObject((_project: Project) => new Map<string, boolean>());
 
-/** The ways into a file, each with the tasks or entries whose conditions apply. */
+/**
+ * Lists the ways into a file. Each is given as the nodes whose `when` applies on that way: a task, the entry of a role,
+ * or a chain of `import_playbook`.
+ */
 export function listEntrances(project: Project, file: string): readonly (readonly Node[])[] {
   const { realPath } = project.files;
   const path = realPath(file);
   const imports = indexImports(project).get(path);
   if (imports !== undefined) return imports.map(({ nodes }) => nodes);
   const { kind, role, inner } = classifyPath(project, file);
+  // No condition is known to guard these files.
   if (kind === 'handlers' || kind === 'group_vars' || kind === 'host_vars') return [];
-  // Ansible enters these files with their role, and not through a task.
+  // Ansible enters `meta/` and `tasks/main.yml` with their role, and not through a task.
   const isMain = kind === 'meta' || (kind === 'tasks' && inner.startsWith('main.'));
   const tasks = isMain ? [] : listNamingTasks(project, file);
   if (tasks.length > 0 || role === undefined) return tasks.map((task) => [task]);
@@ -56,6 +60,7 @@ export function listEntrances(project: Project, file: string): readonly (readonl
   return (indexScopes(project).get(realPath(role)) ?? []).map(({ use }) => (use ? [use.node] : []));
 }
 
+/** The tasks that include or import a file, or else those that render it. */
 function listNamingTasks(project: Project, file: string): readonly Node[] {
   const includes = indexIncludes(project).get(project.files.realPath(file));
   if (includes !== undefined) return includes.map(({ task }) => task.node);

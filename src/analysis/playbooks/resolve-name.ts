@@ -56,28 +56,32 @@ function listTexts(value: Value): readonly string[] {
 }
 
 /** How many variables whose values are templates again are expanded for one name. */
-const maxFollowed = 8;
+const maxExpanded = 8;
 
 /** What a template that cannot be evaluated may give: a fact such as `Debian`, some other word, or any path. */
 type Part = 'fact' | 'word' | 'path';
 
 /**
- * Evaluates each template of a name on its own, for a name that has no single known value as a whole. A template that
- * cannot be evaluated stays in the text, and `parts` notes what it may give. A variable whose value is a template again
- * is replaced with that value, so that its fixed text counts too.
+ * Evaluates each template of a name on its own, for a name that has no single known value as a whole. A variable whose
+ * value is a template again is replaced with that value, so that its fixed text counts too. With
+ * `file: "os/{{ ansible_os_family }}.yml"`, the name `{{ stage }}/{{ file }}` becomes
+ * `prod/os/{{ ansible_os_family }}.yml`.
  */
 function resolveParts(variables: Variables, written: string, span: Span): ResolvedName {
-  const parts = new Set<Part>();
-  let followed = 0;
+  // What the templates that stay in the text may give.
+  const unknownParts = new Set<Part>();
+  let expandedCount = 0;
+  // Gives the replacement for one template. `code` is what stands between its braces, and `text` is the text around it.
   const resolvePart = (code: string, text: string): string => {
     const value = /^\w+$/.test(code) ? nodeOf(read(variables, code)) : undefined;
-    const isFollowed = value?.kind === 'string' && isTemplated(value.value) && !isSensitive(value);
-    if (isFollowed && ++followed <= maxFollowed) return resolve(value.value);
+    const isExpandable =
+      value?.kind === 'string' && isTemplated(value.value) && !isSensitive(value);
+    if (isExpandable && ++expandedCount <= maxExpanded) return resolve(value.value);
     const result = code === '' ? notSet : variables.evaluate(templateAt(span, `{{ ${code} }}`));
     const evaluated = onlyText(result);
     if (evaluated !== undefined) return evaluated;
     // `replaceTemplates` passes empty code for statements such as `{% if %}`.
-    parts.add(
+    unknownParts.add(
       code === '' ? classifyStatements(variables, text, span) : classify(variables, code, result),
     );
     return `{{ ${code} }}`;
@@ -87,8 +91,10 @@ function resolveParts(variables: Variables, written: string, span: Span): Resolv
     (text === written ? undefined : onlyText(variables.evaluate(templateAt(span, text)))) ??
     replaceTemplates(text, (code) => resolvePart(code, text));
   const text = resolve(written);
-  if (parts.size === 0) return { text, reach: 'known' };
-  const isOpen = parts.has('path') || (parts.has('word') && !isAnchored(variables, text));
+  if (unknownParts.size === 0) return { text, reach: 'known' };
+  // A word may name any file too, unless the fixed text around it says where to look.
+  const isOpen =
+    unknownParts.has('path') || (unknownParts.has('word') && !isAnchored(variables, text));
   return { text, reach: isOpen ? 'open' : 'fitting' };
 }
 
@@ -101,7 +107,10 @@ function read(variables: Variables, name: string): Value {
   return variables.readMagic(name) ?? variables.read(name);
 }
 
-/** Ansible's variables and facts that hold a path, or any text at all. */
+/**
+ * Matches Ansible's variables and facts that hold a path or any text at all, such as `ansible_user_dir` or
+ * `ansible_env`.
+ */
 const pathFact =
   /^ansible_(?:env|local|search_path|\w*_(?:dir|file|paths?)$)|^inventory_(?:dir|file)$/;
 
@@ -127,9 +136,9 @@ function classify(variables: Variables, code: string, result: Value): Part {
   const mayBePath = (name: string): boolean => {
     const value = read(variables, name);
     if (value.kind === 'unknown') return mayHoldPath(value);
-    const isGiven =
+    const isSetByAnsible =
       /^(?:ansible_|inventory_|hostvars$|groups$)/.test(name) || globalNames.has(name);
-    return pathFact.test(name) || (value === notSet && !isGiven);
+    return pathFact.test(name) || (value === notSet && !isSetByAnsible);
   };
   const texts = listTexts(result);
   const hasPath =
@@ -142,8 +151,8 @@ function classify(variables: Variables, code: string, result: Value): Part {
 }
 
 /**
- * Whether the fixed text of a name says where its files are. An extension alone does that only in a role,
- * and a part that is followed by a slash at the very start may be any folder.
+ * Whether the fixed text of a name narrows down which files it means. An extension alone does that only in a role, and
+ * a template at the very start of a name with folders may be any folder.
  *
  *     os/{{ release.id }}.yml    anchored
  *     {{ release.id }}.yml       anchored in a role

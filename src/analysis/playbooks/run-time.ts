@@ -30,7 +30,7 @@ export interface Created {
   readonly span: Span;
   /** The name as a pattern. If it has no fixed text, the strings in the task's loop and `vars` give the patterns. */
   readonly patterns: readonly NamePattern[];
-  /** True if the name has no fixed text, and may therefore be any other too. */
+  /** True if the name has no fixed text, as in `{{ item }}`. It may then be any name, whatever the patterns say. */
   readonly isOpen: boolean;
   /** True if the templates in the name read nothing but facts. */
   readonly isOfFacts: boolean;
@@ -46,10 +46,12 @@ export function listFillers(
   group: string,
   listChildren: (group: string) => readonly string[] | undefined,
 ): readonly Created[] {
-  const all = listCreated(project).filter(({ kind }) => kind === 'group');
-  if (all.length === 0) return [];
+  const createdGroups = listCreated(project).filter(({ kind }) => kind === 'group');
+  if (createdGroups.length === 0) return [];
   const groups = [...reachableFrom([group], listChildren)];
-  return all.filter((created) => created.isOpen || groups.some((name) => canCreate(created, name)));
+  return createdGroups.filter(
+    (created) => created.isOpen || groups.some((name) => canCreate(created, name)),
+  );
 }
 
 const createdByPlay = new WeakMap<Play, readonly Created[]>();
@@ -77,7 +79,7 @@ export function mayCreate(text: string): boolean {
   return text.includes('group_by') || text.includes('add_host');
 }
 
-/** `text` is one name in the arguments of the task. */
+/** Describes what one name in the arguments of the task may create. `text` is that name, as it is written. */
 export function describeCreated(
   play: Play,
   task: Task,
@@ -86,12 +88,12 @@ export function describeCreated(
 ): Created {
   const how = task.action === 'group_by' ? 'group_by' : 'add_host';
   const isOpen = isTemplated(text) && !hasFixedText(toPattern(text));
-  const literals = Array.from(text.matchAll(/["']([\w.-]+)["']/g), ([, word = '']) => word);
+  const quotedWords = Array.from(text.matchAll(/["']([\w.-]+)["']/g), ([, word = '']) => word);
   // For a name such as `{{ item }}`, the likely names are the strings and keys in the task's loop and `vars`, and the
   // quoted words in the template.
-  const names = isOpen ? [...stringsIn(inputsOf(task), true), ...literals] : [text];
-  // Ansible replaces spaces in the key of `group_by`, and applies `force_valid_group_names`.
-  const spell = (written: string, index: number): string => {
+  const names = isOpen ? [...stringsIn(inputsOf(task), true), ...quotedWords] : [text];
+  // Gives one fixed part of a name as Ansible spells it: with `-` for spaces, and after `force_valid_group_names`.
+  const spellPart = (written: string, index: number): string => {
     const part = written.replaceAll(' ', '-');
     if (kind !== 'group' || !renamesGroups(play.folder.config)) return part;
     // Ansible replaces a digit only at the start of a name. A leading `_`, which is removed again, protects the later
@@ -101,15 +103,19 @@ export function describeCreated(
   const patterns = names
     .map(toPattern)
     .filter(hasFixedText)
-    .map((parts) => parts.map(spell));
-  // Templates that read only facts vanish, and others leave `{{`. So only the fixed text remains if all are of facts.
+    .map((parts) => parts.map(spellPart));
+  // The templates that read only facts are removed, and each other one leaves a `{{`. So the text equals its fixed
+  // parts exactly if all its templates read only facts.
   const isOfFacts =
     replaceTemplates(text, (code) => (readsOnlyFacts(code) ? '' : '{{')) ===
     toPattern(text).join('');
   return { kind, how, play, span: task.node, patterns, isOpen, isOfFacts };
 }
 
-/** Splits at the commas outside templates. Those inside are hidden as `\0` meanwhile. */
+/**
+ * Splits `web, {{ a | default('x,y') }}` into two names, at the commas outside templates. The commas inside are hidden
+ * as `\0` meanwhile.
+ */
 export function splitNames(text: string): readonly string[] {
   if (!toPattern(text).some((part) => part.includes(','))) return [text.trim()];
   return replaceTemplates(text, (code) => `{{ ${code.replaceAll(',', '\0')} }}`)
@@ -117,6 +123,7 @@ export function splitNames(text: string): readonly string[] {
     .map((name) => name.replaceAll('\0', ',').trim());
 }
 
+/** All hosts and groups that one `group_by` or `add_host` may create. */
 export function readCreated(play: Play, task: Task): readonly Created[] {
   return (['host', 'group'] as const).flatMap((kind) =>
     stringsIn(listCreatedNames(task, kind))

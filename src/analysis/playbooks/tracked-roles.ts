@@ -1,8 +1,10 @@
 /**
- * Guesses where a role is that Ansible's search path lacks. Then either the machine that deploys has another path, or
- * Ansible fails. We read the role if it is the only one of that name that the project tracks in Git, and no file of
- * requirements names it. Roles in tests and in other projects do not count. If there is none, the role that holds the
- * playbook may be meant, as in a repository that is itself a role.
+ * Guesses where a role is that Ansible's search path lacks. If `playbooks/site.yml` names the role `web`, and
+ * `roles_path` is not set, the guess is `roles/web`: the machine that deploys may well have another search path.
+ *
+ * A role is guessed if it is the only one of that name that the project tracks in Git, and no file of requirements
+ * names it. Roles in tests and in other projects do not count. If there is none, the role that holds the playbook may
+ * be meant, as in a repository that is itself a role.
  *
  * A guess is never silent: it prints a notice, unless the output of the command names the guess itself.
  */
@@ -29,20 +31,23 @@ import { looksLikeRole } from '../../ansible/files/role-folder.js';
 export function guessRole(files: ProjectFiles, name: string, search: RoleSearch): Role | undefined {
   const { system } = files;
   const { folder } = search;
-  const namesRole = (path: string): boolean => {
+  // Whether a file of requirements names the role, or its collection: `acme.web` for `acme.web.proxy`.
+  const requiresRole = (path: string): boolean => {
     const required = readRequired(files, path);
     return required.has(name) || required.has(/^\w+\.\w+(?=\.)/.exec(name)?.[0] ?? name);
   };
   // Most missing roles are listed in the nearest requirements. Looking there first spares the walk of the project.
-  if (listRequirements(files, folder).some(namesRole)) return undefined;
+  if (listRequirements(files, folder).some(requiresRole)) return undefined;
   // An empty folder on the search path is a submodule that is not checked out.
   if (listRoleFolders(system, folder).some((home) => system.kindOf(join(home, name))))
     return undefined;
   const [tracked, secondOfName] = listTrackedRoles(files, name, search);
   const role = tracked ?? guessEnclosingRole(files, name, search);
   if (role?.needs === undefined || secondOfName !== undefined) return undefined;
+  // The role may still be meant to be installed, by requirements elsewhere in the project.
   const { requirements, isComplete } = indexProject(files, folder.root);
-  const isRequired = (path: string): boolean => namesRole(path) && !isForeign(files, path, folder);
+  const isRequired = (path: string): boolean =>
+    requiresRole(path) && !isForeign(files, path, folder);
   if (!isComplete || requirements.some(isRequired)) return undefined;
   notifyOfGuess(system, role.needs);
   guessesOf(files).set(role, { name, search });
@@ -50,7 +55,8 @@ export function guessRole(files: ProjectFiles, name: string, search: RoleSearch)
 }
 
 /**
- * The role around the playbook, if it goes by this name. A role that depends on one with its own name means another.
+ * The role whose folder has the playbook, if it goes by this name. It does not count if it asks for the name itself (as
+ * the `parent`), since a role cannot depend on itself.
  */
 function guessEnclosingRole(
   files: ProjectFiles,
@@ -73,8 +79,8 @@ export const guessesOf = oncePerObject(
 );
 
 /**
- * The roles of the project that have the name of a missing role. Of a path such as `/srv/ansible/roles/web`, only the
- * end counts.
+ * The roles of the project that have the name of a missing role, which `gap` describes. Of a path such as
+ * `/srv/ansible/roles/web`, only `web` counts.
  */
 export function listNamesakes(
   files: ProjectFiles,
@@ -91,15 +97,18 @@ function listTrackedRoles(
   name: string,
   { folder, collections, parent }: RoleSearch,
 ): readonly Role[] {
+  // A name with `.` or `..` among its folders, or an absolute one, does not depend on the search path.
   if (isAbsolute(name) || /(?:^|\/)\.\.?(?:\/|$)/.test(name)) return [];
   const { root, config } = folder;
   const { roles, isTracked } = indexProject(files, root);
+  // Whether a short name is looked up in a collection: in that of the calling role, or else in those of the play.
   const searches = (collection: string): boolean =>
     parent === undefined ? collections.includes(collection) : parent.collection === collection;
-  const lastNames = new Set([basename(name), name.slice(name.lastIndexOf('.') + 1)]);
+  // What the folder of the role may be called: `base` for `os/base`, and `proxy` for `acme.web.proxy`.
+  const folderNames = new Set([basename(name), name.slice(name.lastIndexOf('.') + 1)]);
   return memo(rolesByQuestion(folder), [name, parent?.collection, ...collections].join('\n'), () =>
-    [...lastNames]
-      .flatMap((last) => roles.get(last) ?? [])
+    [...folderNames]
+      .flatMap((folderName) => roles.get(folderName) ?? [])
       .flatMap((path): Role | [] => {
         const needs = findNeededSetting(files.system, path, { name, config, searches });
         if (needs === undefined || !isWithin(root, needs.folder)) return [];
@@ -124,14 +133,16 @@ interface ProjectIndex {
   readonly isTracked: (role: string) => boolean;
 }
 
+/** Walks the project once, and notes its roles and files of requirements. */
 function indexProject(files: ProjectFiles, root: string): ProjectIndex {
   const { all } = files;
   return all.keep(indexProject, root, () => {
-    const isListed = createIgnoreTest(all, [root]);
+    const matchesGitIgnore = createIgnoreTest(all, [root]);
     // In a Git revision, what is only installed on this machine counts as ignored too.
     const isIgnored = (path: string): boolean =>
-      all.revision?.isInstalled?.(path) === true || pathAndParents(path).some(isListed);
-    // A role may have nothing but `files/` or `templates/`. The walk does not enter these, so `enters` notes them.
+      all.revision?.isInstalled?.(path) === true || pathAndParents(path).some(matchesGitIgnore);
+    // `enters` says which folders the walk enters. It skips `files/` and `templates/`, but notes them in
+    // `contentFolders`, since a role may have nothing else.
     const contentFolders: string[] = [];
     const enters = (folder: string): boolean => {
       if (roleContent.test(folder)) contentFolders.push(folder);
@@ -177,7 +188,10 @@ function isRole({ system }: ProjectFiles, path: string): boolean {
   return basename(parent) === 'roles' || isInGroup || looksLikeRole(system, path);
 }
 
-/** Whether a folder above `path`, but not above the playbook, holds tests, or has settings or an inventory of its own. */
+/**
+ * Whether a path belongs to tests or to another project. That is so if a folder above it, but not above the playbook,
+ * has its own `ansible.cfg`, or else is named `test` or has an inventory, and holds none of the inventories in use.
+ */
 function isForeign({ all, system }: ProjectFiles, path: string, folder: PlaybookFolder): boolean {
   const ownFolders = [folder.path, system.realPath(folder.config.start)];
   const isOtherProject = (parent: string): boolean =>

@@ -1,7 +1,7 @@
 /**
- * The *candidates* of a play are the hosts to which it may apply, judged only by the sets that its pattern adds. For
- * `web:db:!db1` they are the hosts of `web` and `db`. Nobody needs to ask a play about any other host, so the work does
- * not grow with hosts times plays.
+ * Narrows down the hosts to which a play may apply, its *candidates*. Only the parts of its pattern that add hosts
+ * count: for `web:db:!db1`, the candidates are all hosts of `web` and `db`. No other host needs to be checked against
+ * the play, so the work does not grow with hosts times plays.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
@@ -23,7 +23,10 @@ export function everyHost(hosts: Hosts): Candidates {
   return { listSets: () => undefined, has: () => true, list: hosts.listAll };
 }
 
-/** `joined` gives the groups that a host has joined in earlier plays, which may bring it into this one. */
+/**
+ * `match` gives the play's pattern. `joined` gives the *joins* of a host: the groups that `group_by` or `add_host` have
+ * put it into in earlier plays. The pattern `admits` these if they may bring the host into this play.
+ */
 export function findCandidates(
   hosts: Hosts,
   match: () => Pick<Match, 'listSelections' | 'admits'>,
@@ -43,12 +46,16 @@ export function findCandidates(
       (hasJoins && match().admits(joined(host).joins)),
     list: once(() => {
       const sets = listSelected();
+      // If one set has every host already, nothing needs to be merged or sorted.
       if (sets === undefined || sets.some(({ size }) => size >= hosts.read().hosts.size))
         return hosts.listAll();
-      const joiners = [...(hasJoins ? groupByMembership(hosts)(joined) : [])].flatMap(
+      const admittedByJoins = [...(hasJoins ? groupByMembership(hosts)(joined) : [])].flatMap(
         ([{ joins }, members]) => (match().admits(joins) ? members : []),
       );
-      return inInventoryOrder(hosts, new Set([...sets.flatMap((set) => [...set]), ...joiners]));
+      return inInventoryOrder(
+        hosts,
+        new Set([...sets.flatMap((set) => [...set]), ...admittedByJoins]),
+      );
     }),
   };
 }
@@ -63,16 +70,16 @@ const groupByMembership = oncePerObject((hosts: Hosts) =>
   oncePerObject((joined: ByHost<Membership>) => groupedBy(hosts.listAll(), (host) => joined(host))),
 );
 
-const ranksOf = oncePerObject(
-  (hosts: Hosts) => new Map(hosts.listAll().map((host, rank) => [host, rank])),
+const positionsOf = oncePerObject(
+  (hosts: Hosts) => new Map(hosts.listAll().map((host, position) => [host, position])),
 );
 
 /** Drops the names that the inventory lacks, such as a `localhost` that only a pattern has. */
 function inInventoryOrder(hosts: Hosts, names: ReadonlySet<string>): readonly string[] {
-  const ranks = ranksOf(hosts);
+  const positions = positionsOf(hosts);
   return [...names]
-    .filter((name) => ranks.has(name))
-    .sort((left, right) => (ranks.get(left) ?? 0) - (ranks.get(right) ?? 0));
+    .filter((name) => positions.has(name))
+    .sort((left, right) => (positions.get(left) ?? 0) - (positions.get(right) ?? 0));
 }
 
 /**
@@ -83,6 +90,7 @@ export function indexByHost<Play>(
   plays: readonly Play[],
   candidatesOf: (play: Play) => Candidates,
 ): ByHost<readonly Play[]> {
+  // Plays are stored by their positions. Those without sets are listed for every host.
   const unindexed: number[] = [];
   const playsOfSets = new Map<ReadonlySet<string>, number[]>();
   for (const [position, play] of plays.entries()) {

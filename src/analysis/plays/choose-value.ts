@@ -21,12 +21,15 @@ import {
 } from '../playbooks/value.js';
 import type { PlayLayer } from './written-layers.js';
 
-/** Gives the layers of one rank, lowest first. */
+/**
+ * Gives the layers of one rank that set a variable or cannot be read, lowest first. `question` says which variable is
+ * meant, and for which task and host.
+ */
 export type Rank<Question> = (question: Question) => readonly PlayLayer[];
 
 /**
- * `ranks` start with the lowest, and only those down to the winner are asked. A file that cannot be read makes the value
- * unknown only if nothing else sets it, and never with `ignoresUnread`.
+ * `ranks` start with the lowest. They are searched from the highest down, until a layer decides the value. A file that
+ * cannot be read makes the value unknown only if no layer decides it, and never with `ignoresUnread`.
  */
 export function chooseValue<Question>(
   ranks: readonly Rank<Question>[],
@@ -35,31 +38,35 @@ export function chooseValue<Question>(
   ignoresUnread = false,
 ): Value {
   const options: Value[] = [];
-  const maps: PlayLayer[] = [];
-  let unread: PlayLayer | undefined;
+  const mapsToMerge: PlayLayer[] = [];
+  let unreadLayer: PlayLayer | undefined;
   for (let index = ranks.length - 1; index >= 0; index--) {
     const layers = itemAt(ranks, index)(question);
     for (let at = layers.length - 1; at >= 0; at--) {
       const layer = itemAt(layers, at);
-      const result = layer.isUnread === true ? undefined : take(layer, name, options, maps);
+      const result =
+        layer.isUnread === true ? undefined : considerLayer(layer, name, options, mapsToMerge);
       if (result !== undefined) return result;
-      if (layer.isUnread === true && !ignoresUnread) unread = layer;
+      if (layer.isUnread === true && !ignoresUnread) unreadLayer = layer;
     }
   }
   // No layer has decided the value, so the variable may also be unset, unless maps were merged.
-  if (maps.length > 0) return fold(maps, name);
-  return unread ? unknownValue('input', unread.vars) : oneOf([...options, notSet], nowhere);
+  if (mapsToMerge.length > 0) return mergeMaps(mapsToMerge, name);
+  return unreadLayer
+    ? unknownValue('input', unreadLayer.vars)
+    : oneOf([...options, notSet], nowhere);
 }
 
 /**
- * Gives the value if this layer decides it. Otherwise it adds the layer to `options`, the possible values so far, or to
- * `maps`, the maps that `hash_behaviour=merge` combines.
+ * Returns the final value if this layer decides it. Otherwise it records the layer for the lower ones, in one of two
+ * lists: `options` has the values of the higher layers that only may apply, and `mapsToMerge` the higher maps that
+ * `hash_behaviour=merge` combines.
  */
-function take(
+function considerLayer(
   layer: PlayLayer,
   name: string,
   options: Value[],
-  maps: PlayLayer[],
+  mapsToMerge: PlayLayer[],
 ): Value | undefined {
   const node = findEntry(layer.vars, name)?.value;
   // A layer has a `result` if its value is not simply the written one.
@@ -67,20 +74,27 @@ function take(
   const isMerged = layer.combines === 'merge' && node?.kind === 'map';
   // `hidesLower` marks a task that has certainly run, although its result is not known.
   const isCertain = layer.condition === undefined || layer.hidesLower === true;
-  // An unknown value keeps its known parts only if it is the sole value.
-  const isAlone = (isCertain || layer.kind === 'loop_var') && options.length + maps.length === 0;
+  // An unknown list or map may have known parts. They hold only if no other value competes or is merged in, so
+  // `alsoUnknown` drops them otherwise.
+  const isAlone =
+    (isCertain || layer.kind === 'loop_var') && options.length + mapsToMerge.length === 0;
   if (value.kind === 'unknown')
     return isAlone && layer.combines !== 'merge' ? value : alsoUnknown(value);
   // Merging is not tried for each combination of layers that only may apply, so such a value is unknown.
   if (isMerged && (layer.condition !== undefined || options.length > 0))
     return unknownValue('order', node);
-  if (isMerged) maps.push(layer);
-  else if (maps.length > 0) return isCertain ? fold(maps, name) : unknownValue('order', layer.vars);
-  else if (isCertain) return options.length === 0 ? value : oneOf([...options, value], layer.vars);
-  else options.push(value);
+  if (isMerged) {
+    mapsToMerge.push(layer);
+    return undefined;
+  }
+  // A value that is not merged ends the merging of the maps above it, provided that it applies.
+  if (mapsToMerge.length > 0)
+    return isCertain ? mergeMaps(mapsToMerge, name) : unknownValue('order', layer.vars);
+  if (isCertain) return options.length === 0 ? value : oneOf([...options, value], layer.vars);
+  options.push(value);
   return undefined;
 }
 
-function fold(highestFirst: readonly PlayLayer[], name: string): Value {
+function mergeMaps(highestFirst: readonly PlayLayer[], name: string): Value {
   return knownValue(foldValue(highestFirst.toReversed(), name));
 }

@@ -1,7 +1,10 @@
 /**
- * Plans in which order the interpreter goes through the plays of a project. Playbooks that the user has named run one
- * after the other, so a later one sees what an earlier one has set. Each playbook that was only found runs alone. Nothing
- * runs at once: a play is run when a question first needs it or a later play.
+ * Plans in which order the interpreter goes through the plays of a project. To *run* a play here means to list its
+ * tasks and what they may set, without executing anything.
+ *
+ * Playbooks that the user has named, as in `--playbook base.yml --playbook web.yml`, run one after the other, so
+ * `web.yml` sees what `base.yml` has set. Playbooks that were only found in the project each run alone. The plan is
+ * lazy: a play is run when a question first needs it or a later play.
  */
 import { itemAt } from '../../base/data/arrays.js';
 import { once } from '../../base/data/memo.js';
@@ -28,27 +31,32 @@ export interface PlannedPlay {
   readonly play: Play;
   /** The path of the playbook that is run. */
   readonly playbook: string;
-  /** Its start as Ansible sees it without a host. The earlier plays that can change its hosts have run. */
+  /**
+   * Gives the start of the play, with the hosts that it applies to. Only the earlier plays that can change those hosts
+   * are run for this.
+   */
   readonly open: () => Step;
   /** Runs it and all plays before it, once. It has no steps if it applies to no host. */
   readonly run: () => PlayRun;
-  /** What the hosts have joined when it ends. */
+  /** The groups that `group_by` and `add_host` have put each host into when the play ends. */
   readonly joinedAfter: () => ByHost<Membership>;
 }
 
 export function planProject(interpreter: Interpreter): readonly PlannedPlay[] {
   const { playbooks, plays, isNamed } = interpreter.project;
-  const entries = playbooks.map(({ path, plays: list, imports }) =>
+  const playsByPlaybook = playbooks.map(({ path, plays: list, imports }) =>
     list.map((play, index) => ({ play, playbook: path, imports: imports[index] })),
   );
-  // A playbook that only imports another runs as that one does.
+  // Playbooks with equal keys run alike, as one does that only imports another. For lists of tasks (`takesVisible`),
+  // the imports that lead to a play must be the same too. Otherwise it only counts whether any has a condition.
   const { numberOf } = interpreter.sharing;
   const keyOfEntry = ({ play, imports = [] }: Entry): string =>
     `${numberOf(play)} ${interpreter.takesVisible ? imports.map(numberOf).join(' ') : imports.some(isConditional)}`;
   // Named playbooks make one list of plays. Found playbooks with the same plays are planned only once.
   const distinct = isNamed
-    ? [entries.flat()]
-    : lastOfEach(entries, (list) => list.map(keyOfEntry).join());
+    ? [playsByPlaybook.flat()]
+    : lastOfEach(playsByPlaybook, (list) => list.map(keyOfEntry).join());
+  // Each service of a typed inventory counts as a play, which runs alone.
   const ofServices = plays.flatMap((play) => (play.service ? [[{ play, playbook: '' }]] : []));
   return [...distinct, ...ofServices].flatMap((list) => planRun(interpreter, list));
 }
@@ -58,7 +66,7 @@ export function planForAnyHost(interpreter: Interpreter, play: Play): PlannedPla
   return itemAt(planRun(interpreter, [{ play, playbook: '', isForAnyHost: true }]), 0);
 }
 
-/** The plays of a playbook are followed for this many steps in all. */
+/** The most steps (about one for each task) that are followed in all plays of one playbook. */
 const maxStepsInAll = 300_000;
 
 /**
@@ -68,10 +76,11 @@ const maxStepsInAll = 300_000;
 function planRun(interpreter: Interpreter, entries: readonly Entry[]): readonly PlannedPlay[] {
   const state = createState();
   const { runs } = state;
-  // What the hosts have joined after each play that has run.
+  // The groups that the hosts have joined after each play that has run.
   const memberships: ByHost<Membership>[] = [];
   const membershipAt = (index: number): ByHost<Membership> => memberships[index] ?? beforeAnyJoin;
-  // For each play, the index of the last play before it that has run or may change groups, or -1. It is filled on demand.
+  // For each play, the index of the last earlier play that must have run before its hosts are known, or -1. That is one
+  // which may change groups, or which has run anyway. `open` extends this list up to its own play.
   const lastNeeded = [-1];
   const open = (entry: Entry, index: number): Step => {
     for (let earlier = lastNeeded.length - 1; earlier < index; earlier++) {
@@ -101,6 +110,8 @@ function planRun(interpreter: Interpreter, entries: readonly Entry[]): readonly 
       } else if (hasHosts(run)) runPlay(start);
       stepCount += run.steps.length;
       memberships.push(membershipAfter(run, membershipAt(runs.length - 1)));
+      // If another playbook has run the same plays up to here, this run points to that one, so that results can be
+      // shared.
       const { imports, isForAnyHost } = itemAt(entries, runs.length);
       if (isForAnyHost !== true) run.original = findOriginal(run, imports);
       runs.push(run);
@@ -115,6 +126,7 @@ function planRun(interpreter: Interpreter, entries: readonly Entry[]): readonly 
       return itemAt(runs, index);
     },
     joinedAfter() {
+      // A play that changes no group need not run for this.
       if (!mayChangeGroups(interpreter, entry.play))
         return itemAt(planned, index).open().run.joinedBefore;
       runUpTo(index);
@@ -125,7 +137,7 @@ function planRun(interpreter: Interpreter, entries: readonly Entry[]): readonly 
 }
 
 function hasHosts(run: PlayRun): boolean {
-  // The first candidate mostly suffices, which saves the verdicts of the others.
+  // The first test mostly succeeds at the first host, which spares the second from judging all hosts.
   return (
     run.candidates.list().some((host) => run.appliesTo(host) !== 'no') || run.listHosts().size > 0
   );
@@ -137,7 +149,9 @@ function hasHosts(run: PlayRun): boolean {
  */
 function mayChangeGroups({ project, keep }: Interpreter, play: Play): boolean {
   const mayLeadAnywhere = (text: string): boolean => includesSomething(text) && isTemplated(text);
+  // A playbook cannot be included as tasks.
   const creates = (text: string): boolean => mayCreate(text) && !looksLikePlaybook(text);
+  // `keep(owner, key, compute)` caches a result, and this function serves as the key.
   const anyFileCreates = (): boolean =>
     keep(
       project,

@@ -1,9 +1,12 @@
 /**
- * Finds and reads the templates and files of a task. It reads nothing outside the project, nothing of
- * Git's own, and nothing that Git ignores, where a vault password often lies.
+ * Finds and reads the files that a task needs while its templates are evaluated: those of `{% include %}`, and of
+ * lookups such as `lookup('file', 'keys/a.pub')` and `fileglob`. It reads nothing outside the project, nothing of Git's
+ * own, and nothing that Git ignores, where a vault password often lies.
  *
- * Each read also reports its *inputs*: what the result depends on, such as the name and text of a file. `diff` compares
- * these for two revisions where a result is not known.
+ * Each read also reports its *inputs*: what the result depends on, such as the name and text of a file. Where a result
+ * is not known, `diff` compares its inputs in two revisions instead.
+ *
+ * A *step* is a task at one place of a run.
  */
 import { basename, dirname, join, relative, sep } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
@@ -39,7 +42,7 @@ import { listInFolder } from '../playbooks/collections.js';
 /** What may be read for one project, and whether secrets are decrypted. */
 export interface Access extends SecretOptions {
   readonly files: ProjectFiles;
-  /** Inputs name files from here, so that two copies of a project have the same. */
+  /** The folder to which the names in inputs are relative, so that two copies of a project have equal inputs. */
   readonly root: string;
   /** The hosts for the lookup `inventory_hostnames`. */
   readonly hosts: Hosts;
@@ -54,7 +57,7 @@ interface SourceSearch {
   readonly listFolders?: () => readonly string[];
   /** The folder of its role. An installed role may read its own files, although Git ignores them. */
   readonly home: string | undefined;
-  /** True if earlier tasks may have changed the groups. */
+  /** True if an earlier `group_by` or `add_host` may have changed the groups. */
   readonly mayHaveJoins?: boolean;
 }
 
@@ -66,6 +69,7 @@ export function accessOf({ project, hosts }: Interpreter, secrets: SecretOptions
   return { ...secrets, files, root, hosts, isIgnored };
 }
 
+/** Ansible's search path for the files of a step. */
 export function searchAt(step: Step): SourceSearch {
   const place = placeOf(step);
   return {
@@ -76,14 +80,19 @@ export function searchAt(step: Step): SourceSearch {
   };
 }
 
-/** A template in `hostvars` finds only the files of the playbook. */
+/**
+ * The step as if it stood directly in its play. A template in `hostvars` needs that, since it finds no files of roles.
+ */
 export function outsideRoles(step: Step): Step {
   return { ...step, use: undefined, parents: [], node: step.play.node };
 }
 
 const withoutSecrets = oncePerObject((interpreter: Interpreter) => accessOf(interpreter));
 
-/** For the lookups in the variables of a step. */
+/**
+ * Returns a function that opens the files for the lookups in the variables of a step. By default, no secret is
+ * decrypted.
+ */
 export function finderAt(step: Step, access?: Access): NonNullable<HostVariables['openFinder']> {
   return (note) =>
     openSources(access ?? withoutSecrets(step.run.interpreter), searchAt(step), note);
@@ -103,13 +112,13 @@ export interface Sources extends Finder {
   readonly read: (path: string) => FileContent;
   /** The files below a folder. */
   readonly listBelow: (folder: string) => readonly string[];
-  /** Names the template whose folder is searched last. */
+  /** Says which template is being rendered. An `{% include %}` searches its folder last. */
   readonly enter: (path: string) => void;
 }
 
 export const notReadable = 'it is missing, outside the project or ignored by Git';
 
-/** `note` is told about each file on which a result depends. */
+/** `note` is called with the inputs of each file on which a result depends. */
 export function openSources(
   access: Access,
   search: SourceSearch,
@@ -117,10 +126,11 @@ export function openSources(
 ): Sources {
   const { system } = access.files;
   const used = new Set<string>();
-  let folders: readonly string[] = [];
+  let templateFolders: readonly string[] = [];
   const mayRead = (path: string): boolean => isReadable(access, path, search.home);
   const read = (path: string): FileContent => {
-    const content = memo(contents(access), path, () => readContent(access, path));
+    const content = memo(cachedContents(access), path, () => readContent(access, path));
+    // Only a file that could not be read at all has no inputs.
     if (content.inputs.length > 0) used.add(system.realPath(path));
     return content;
   };
@@ -129,22 +139,28 @@ export function openSources(
     mayRead,
     read,
     enter(path) {
-      folders = [join(dirname(path), 'templates'), dirname(path)];
+      templateFolders = [join(dirname(path), 'templates'), dirname(path)];
     },
+    // Gives the text of a file. `use` is `include`, or the name of the lookup: `file` or `template`.
     load(use, name) {
       // An `{% include %}` cannot leave its folders, and reports a missing file itself.
       const isInclude = use === 'include';
       if (isInclude && name.split('/').includes('..')) return undefined;
-      const below = isInclude ? name.replace(/^\/+/, '') : name;
-      const beside = isInclude ? folders.map((folder) => join(folder, below)) : [];
-      const path = [search.locate(use === 'file' ? 'files' : 'templates', below) ?? [], beside]
+      const searchedName = isInclude ? name.replace(/^\/+/, '') : name;
+      const besideTemplate = isInclude
+        ? templateFolders.map((folder) => join(folder, searchedName))
+        : [];
+      const path = [
+        search.locate(use === 'file' ? 'files' : 'templates', searchedName) ?? [],
+        besideTemplate,
+      ]
         .flat()
         .find((candidate) => system.kindOf(candidate) === 'file');
       if (path === undefined && isInclude) return undefined;
       if (path === undefined || !mayRead(path)) {
         // An input without a name or text says that the lookup has named this one file, and so reads no other.
         if (use === 'file') note([{ kind: 'file', name: '', text: '' }]);
-        return stop(notReadable);
+        return stopAsUnsupported(notReadable);
       }
       const content = read(path);
       // A lookup always reports its file as an input. An `{% include %}` does so only if its text is not known.
@@ -165,7 +181,7 @@ export function openSources(
 }
 
 /** Ends the evaluation of the template with an unknown result. */
-function stop(reason: string): never {
+function stopAsUnsupported(reason: string): never {
   return stopAt(unknownFor('unsupported', reason));
 }
 
@@ -173,11 +189,13 @@ function stop(reason: string): never {
 function listGlob(access: Access, search: SourceSearch, pattern: string): readonly string[] {
   const mayRead = (path: string): boolean => isReadable(access, path, search.home);
   if (/[?[]/.test(pattern) || dirname(pattern).includes('*'))
-    return stop('this pattern is not supported');
+    return stopAsUnsupported('this pattern is not supported');
   // A folder that is not found gives no files, unless it is absolute, and so may exist on the controller.
   const folder = search.locate('files', dirname(pattern));
-  if (folder === undefined ? /^[/~]/.test(pattern) : !mayRead(folder)) return stop(notReadable);
+  const isOutOfReach = folder === undefined ? /^[/~]/.test(pattern) : !mayRead(folder);
+  if (isOutOfReach) return stopAsUnsupported(notReadable);
   const name = basename(pattern);
+  // For a pattern without a folder, such as `*.pub`, the first folder of the search path with a match counts.
   const folders =
     (name === pattern ? search.listFolders?.() : undefined) ?? (folder ? [folder] : []);
   const matches = folders.map((candidate) =>
@@ -208,15 +226,16 @@ function isLink({ files: { system } }: Access, path: string): boolean {
 /** The items of `filetree`. Git keeps neither owners nor times, so these are not known. */
 function listTree(access: Access, search: SourceSearch, term: string): readonly Raw[] {
   const root = search.locate('files', term);
-  if (root === undefined || !isReadable(access, root, search.home)) return stop(notReadable);
+  if (root === undefined || !isReadable(access, root, search.home))
+    return stopAsUnsupported(notReadable);
   const ofDisk = unknownFor('run-time', 'it depends on the disk of the controller');
   return listBelow(access, search, root).map((path) => {
     const isFile = access.files.isFile(path);
-    const plain = isFile ? { state: 'file', src: path } : { state: 'directory' };
+    const unlessLink = isFile ? { state: 'file', src: path } : { state: 'directory' };
     const fields = {
       root: root + (term.endsWith('/') ? '/' : ''),
       path: relative(root, path),
-      ...(isLink(access, path) ? { state: 'link', src: ofDisk } : plain),
+      ...(isLink(access, path) ? { state: 'link', src: ofDisk } : unlessLink),
     };
     const unknownFields = 'uid gid owner group mode size mtime ctime'
       .split(' ')
@@ -225,6 +244,7 @@ function listTree(access: Access, search: SourceSearch, term: string): readonly 
   });
 }
 
+/** The hosts for the lookup `inventory_hostnames`. */
 function listHosts(
   { hosts }: Access,
   { mayHaveJoins }: SourceSearch,
@@ -237,11 +257,11 @@ function listHosts(
     splitPattern({ value: pattern, span: nowhere }),
   );
   return diagnostics.some(({ severity }) => severity === 'error') || pattern === ''
-    ? stop('this pattern is not supported')
+    ? stopAsUnsupported('this pattern is not supported')
     : value;
 }
 
-const contents = oncePerObject((_access: Access) => new Map<string, FileContent>());
+const cachedContents = oncePerObject((_access: Access) => new Map<string, FileContent>());
 
 /** `home` is the folder of the role that reads. Git may ignore that folder and those above it, as for an installed role. */
 function isReadable({ files, isIgnored }: Access, path: string, home: string | undefined): boolean {
@@ -259,30 +279,30 @@ function isReadable({ files, isIgnored }: Access, path: string, home: string | u
 }
 
 /**
- * Reads a file as a lookup gets it. An encrypted one has a text only if secrets are revealed. A `decisive` input says that
- * an unknown result stays the same as long as the file does.
+ * Reads a file as a lookup gets it. An encrypted one has a text only if secrets are revealed. `decisive(name, text)` is
+ * an input which says that an unknown result stays the same as long as that text does.
  */
 function readContent({ files, root, decrypt, reveals }: Access, path: string): FileContent {
   const name = relativePath(root, path);
-  const read = files.all.read(path, maxLength);
-  const raw = readBytes(files.system, path);
-  const bytes = Buffer.from(raw.ok ? raw.value : []);
-  if (!read.ok && !raw.ok)
+  const asText = files.all.read(path, maxLength);
+  const asBytes = readBytes(files.system, path);
+  const bytes = Buffer.from(asBytes.ok ? asBytes.value : []);
+  if (!asText.ok && !asBytes.ok)
     return { unknown: unknownFor('unsupported', 'it cannot be read'), inputs: [] };
-  if (!read.ok) {
+  if (!asText.ok) {
     const text = bytes.toString('latin1');
     const inputs = [decisive(name, text), { kind: 'file', name, text } as const];
     return { unknown: unknownFor('unsupported', 'it is binary or too large'), inputs };
   }
   // Ansible keeps a byte-order mark.
   const text =
-    (bytes.toString('utf8', 0, 3) === byteOrderMark ? byteOrderMark : '') + read.value.text;
+    (bytes.toString('utf8', 0, 3) === byteOrderMark ? byteOrderMark : '') + asText.value.text;
   const file = { kind: 'file', name, text } as const;
   // An unlocked file is an encrypted one that was decrypted already, so `text` is its plain text.
   const isUnlocked = files.all.isUnlocked(path);
   if (!isVaultText(text) && !isUnlocked) return { text, inputs: [file] };
-  const open = isUnlocked ? (): string => text : decrypt;
-  const plain = reveals === true ? open?.(text) : undefined;
+  const toPlainText = isUnlocked ? (): string => text : decrypt;
+  const plain = reveals === true ? toPlainText?.(text) : undefined;
   const inputs = [file, decisive(name, text), { kind: 'secret', name, text: '' } as const];
   return typeof plain === 'string'
     ? { text: plain, inputs }

@@ -20,6 +20,7 @@ export function createRoom(shared: number, small: number): TakeRoom {
     let left = room + small;
     const fits = (node: Node, depth: number, key = ''): boolean => {
       const value = 'value' in node ? String(node.value) : '';
+      // A value takes about one line: some punctuation, two spaces for each level, its key and its text.
       left -= 8 + 2 * depth + key.length + value.length;
       if (left < 0) return false;
       if (node.kind === 'list') return node.items.every((item) => fits(item, depth + 1));
@@ -29,6 +30,7 @@ export function createRoom(shared: number, small: number): TakeRoom {
       );
     };
     const isFitting = results.every((result) => fits(result, 0));
+    // The allowance `small` is used first, and what remains of it is not carried over.
     room = Math.max(0, Math.min(room, left));
     return isFitting;
   };

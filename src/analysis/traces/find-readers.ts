@@ -1,7 +1,12 @@
 /**
- * Finds the steps of a play that read a variable for a host. A step is one task, or the start of a role or of the play. A
- * read in a template file belongs to the task that renders it. A read that no task is known to cause, such as one in the
- * `vars/` of a role, belongs to the start of that role or play.
+ * Finds the *steps* of a play that read a variable for a host. A step is a task, or the start of a role or of the play.
+ * These read `port`:
+ *
+ *     - debug: {msg: "{{ port }}"}       # this task, in its own text
+ *     - template: {src: nginx.conf.j2}   # this task, if the file that it renders has `{{ port }}`
+ *     url: "localhost:{{ port }}"        # in the `vars/` of a role: the start of that role
+ *
+ * A read belongs to the start of its role or play whenever no task is known to cause it.
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';
@@ -48,7 +53,7 @@ interface Candidate extends Reader {
   readonly inFiles: readonly Span[];
 }
 
-/** In the order of the run. With `only`, just the reads in that file. */
+/** Lists the readers in the order of the run. With `only`, just the reads in that file count. */
 export function findReaders(
   run: PlayRun,
   host: string,
@@ -59,6 +64,7 @@ export function findReaders(
   const { realPath } = project.files;
   const isWanted = ({ source }: Span): boolean =>
     only === undefined || realPath(source.path) === realPath(only.path);
+  // `keep(owner, key, compute)` caches a result. The candidates are the same for all hosts.
   const candidates = keep(run, `readers ${name} ${only?.path ?? ''}`, () =>
     listCandidates(run, name, only),
   ).filter(({ step }) => mayReach(step, host));
@@ -78,23 +84,26 @@ export function findReaders(
       isWanted,
     );
     if (spans.length === 0) return [];
-    // `startOf` gives the start of the play with what its tasks outside roles see.
+    // The start of the play is replaced with a step that stands for all its tasks outside roles, and sees their
+    // variables.
     return { step: step === run.steps[0] ? startOf(run, host) : step, spans };
   });
 }
 
 /**
- * False if the host certainly skips a reader. A read in a `when` happens even if that is false, unless an inherited `when`
- * is false first.
+ * Whether a host may get as far as the reads of a reader. The `when` of a task is read even if it is false, so only the
+ * inherited conditions count for a read in there.
  */
 export function maySee({ step, spans }: Reader, host: string): boolean {
+  // No condition applies to the play itself, nor to what Ansible evaluates while it loads the play.
   if (step.isLoading || step.kind === 'play') return true;
-  const isRead = (when: Node | undefined): boolean =>
+  const hasRead = (when: Node | undefined): boolean =>
     when !== undefined && spans.some((span) => encloses(when, span));
-  if (step.task?.blocks.some((block) => isRead(nodeAt(block, 'when')))) return true;
-  const isOwnCondition = step.task === undefined || isRead(nodeAt(step.node, 'when'));
-  // Without its task, a step has only its inherited conditions. The doubts are undefined if the host skips it.
-  const doubts = isOwnCondition
+  if (step.task?.blocks.some((block) => hasRead(nodeAt(block, 'when')))) return true;
+  const onlyInheritedCount = step.task === undefined || hasRead(nodeAt(step.node, 'when'));
+  // *Doubts* are the conditions that only a run decides, or undefined if the host certainly skips the step. A step
+  // without its task has only its inherited conditions.
+  const doubts = onlyInheritedCount
     ? findDoubts({ ...step, task: undefined }, host)
     : findTaskDoubts(step as TaskStep, host);
   return doubts !== undefined;
@@ -110,12 +119,12 @@ function listCandidates(
   only: Source | undefined,
 ): readonly Candidate[] {
   const { project, keep } = run.interpreter;
-  // `keep` stores each result under an object, and this one stands for the question.
+  // This empty object owns the cached results for one name and file.
   const cache = keep(project, `reads ${name} ${only?.path ?? ''}`, () => ({}));
   const listInFiles = (step: Step): readonly Span[] =>
     keep(cache, keyOfFiles(step), () => listReadsInFiles(project, step, name, only));
-  const test = only ? (text: string) => text === only.text : mayReadByName(name);
-  const mayRead = (source: Source): boolean => keep(cache, source, () => test(source.text));
+  const textMayRead = only ? (text: string) => text === only.text : mayReadByName(name);
+  const mayRead = (source: Source): boolean => keep(cache, source, () => textMayRead(source.text));
   const steps = listSteps(
     run.steps,
     (source, step) =>
@@ -124,13 +133,15 @@ function listCandidates(
   let lastReader: Step | undefined;
   return steps.flatMap((step): readonly Candidate[] => {
     const { kind, task, node } = step;
+    // The start of a file and the end of the play read nothing.
     if (kind === 'file' || kind === 'end') return [];
     if (only === undefined && lastReader !== undefined && seesTheSame(step, lastReader)) return [];
     const inFiles = task === undefined || task.action === 'template' ? listInFiles(step) : [];
-    const isRead = kind === 'play' || (task !== undefined && mayRead(node.source));
-    const spans = isRead ? listReadsInText(step, name) : [];
+    const textMayHaveReads = kind === 'play' || (task !== undefined && mayRead(node.source));
+    const spans = textMayHaveReads ? listReadsInText(step, name) : [];
     if (spans.length > 0) lastReader = step;
-    const hasComputedRead = isRead && task !== undefined && listUnnamedReads(node).length > 0;
+    const hasComputedRead =
+      textMayHaveReads && task !== undefined && listUnnamedReads(node).length > 0;
     return spans.length + inFiles.length > 0 || hasComputedRead
       ? splitLoading({ step, spans, inFiles })
       : [];
@@ -154,19 +165,23 @@ function seesTheSame(step: Step, earlier: Step): boolean {
   );
 }
 
-/** Gives the reads that Ansible evaluates without a host, such as those in `hosts`, a step of their own. */
+/**
+ * Splits a candidate in two if Ansible evaluates some of its reads while it loads the play, as it does with `hosts`.
+ * These reads see no host, and get a step with `isLoading`.
+ */
 function splitLoading(candidate: Candidate): readonly Candidate[] {
   const { step, spans } = candidate;
-  const early = spans.length === 0 ? [] : listLoaded(step);
-  const isEarly = (span: Span): boolean => early.some((node) => encloses(node, span));
-  if (!spans.some(isEarly)) return [candidate];
+  const loadedValues = spans.length === 0 ? [] : listLoaded(step);
+  const isReadAtLoading = (span: Span): boolean =>
+    loadedValues.some((node) => encloses(node, span));
+  if (!spans.some(isReadAtLoading)) return [candidate];
   return [
-    { step: { ...step, isLoading: true }, spans: spans.filter(isEarly), inFiles: [] },
-    { ...candidate, spans: spans.filter((span) => !isEarly(span)) },
+    { step: { ...step, isLoading: true }, spans: spans.filter(isReadAtLoading), inFiles: [] },
+    { ...candidate, spans: spans.filter((span) => !isReadAtLoading(span)) },
   ];
 }
 
-/** What Ansible evaluates while it loads a play, without a host. */
+/** The values of a task, or else of a play, that Ansible evaluates while it loads the play, without a host. */
 export function listLoaded({ node, task }: Pick<Step, 'node' | 'task'>): readonly Node[] {
   const listNames = (owner: Node): readonly Node[] =>
     owner.kind === 'map'
@@ -198,7 +213,10 @@ const withoutTasks = oncePerObject((node: Node): Node =>
   filterEntries(node, ({ key }) => !taskLists.test(key)),
 );
 
-/** Reads such as `lookup('vars', item)`. A name with fixed text counts for every variable that fits it, and needs no host. */
+/**
+ * The reads whose name is wholly computed, as in `lookup('vars', item)`. Those with fixed text, such as
+ * `vars['db_' ~ item]`, are left out: `readsByName` counts them for every variable that fits.
+ */
 function listUnnamedReads(node: Node): readonly PlacedOpenRead[] {
   return hasComputedName(node.source)
     ? readsIn(node)
@@ -212,9 +230,11 @@ function listUnnamedReads(node: Node): readonly PlacedOpenRead[] {
  * the task would read every variable.
  */
 function listComputedReads(step: Step, host: string, name: string): readonly Span[] {
-  const open = step.task === undefined || step.isLoading ? [] : listUnnamedReads(step.node);
-  const rounds = open.length === 0 ? [] : listRounds(step, host);
+  const unnamedReads = step.task === undefined || step.isLoading ? [] : listUnnamedReads(step.node);
+  const iterations = unnamedReads.length === 0 ? [] : listRounds(step, host);
   const hasName = ({ span, template = '' }: PlacedOpenRead): boolean =>
-    rounds.some(({ evaluate }) => textOf(nodeOf(evaluate(templateAt(span, template)))) === name);
-  return open.filter(hasName).map(({ span }) => span);
+    iterations.some(
+      ({ evaluate }) => textOf(nodeOf(evaluate(templateAt(span, template)))) === name,
+    );
+  return unnamedReads.filter(hasName).map(({ span }) => span);
 }

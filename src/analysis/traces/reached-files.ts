@@ -22,18 +22,23 @@ const reachingIn = oncePerObject((project: Project) =>
 );
 
 function findReaching(project: Project, path: string): readonly Play[] {
-  const plays = findPlays(project, path);
+  const plays = listCandidatePlays(project, path);
+  // A template is reached only if another file mentions its name.
   if (isTemplateFile(project, path))
     return listMentions(project, basename(path)).some(({ source }) => source.path !== path)
       ? plays
       : [];
-  return liesIn(project, path, 'tasks')
-    ? [plays.find((play) => indexPossibleSteps(project, play, path).size > 0) ?? []].flat()
-    : plays;
+  if (!liesIn(project, path, 'tasks')) return plays;
+  // A file of tasks is reached only if a play may get to a task in it. That test is costly, so one play suffices.
+  const reaching = plays.find((play) => indexPossibleSteps(project, play, path).size > 0);
+  return reaching ? [reaching] : [];
 }
 
-/** A template beside a playbook has no role, so only the tasks of the plays say who renders it. */
-function findPlays(project: Project, path: string): readonly Play[] {
+/**
+ * The plays that load the file, or the role around it. A template beside a playbook has neither, so the files of the
+ * tasks outside roles (the scopes without a `use`) are searched for it.
+ */
+function listCandidatePlays(project: Project, path: string): readonly Play[] {
   const plays = listLoadingPlays(project, path);
   return plays.length > 0
     ? plays

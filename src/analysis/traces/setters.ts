@@ -1,8 +1,10 @@
 /**
- * Finds the places at which some plays set a variable for some hosts, at whichever step: in their `vars`, in their roles,
- * and in tasks such as `set_fact`. Nothing is evaluated.
+ * Finds all places at which some plays set a variable for some hosts: in their `vars`, in their roles, and in tasks
+ * such as `set_fact`. It does not decide which of them wins. For `port`, it finds both values here:
  *
- * A *layer* is a map of variables, and a *gap* is a note that a file could not be read.
+ *     vars: {port: 80}
+ *     tasks:
+ *       - set_fact: {port: 8080}
  */
 import type { Span } from '../../base/source/source.js';
 import { findEntry } from '../../formats/yaml/node.js';
@@ -18,7 +20,7 @@ import { listAllLayers } from '../plays/read.js';
 
 interface Setters {
   readonly spans: readonly Span[];
-  /** The files with errors that have the name. What else cannot be read is among the gaps of the runs. */
+  /** Notes on the files that cannot be parsed, and whose text has the name. The runs list all other unread files. */
   readonly gaps: readonly Gap[];
 }
 
@@ -27,11 +29,12 @@ export function openSetters(
   runs: readonly PlayRun[],
   hosts: readonly string[],
 ): (name: string, withDefaults: boolean) => Setters {
-  const listers = runs.map((run) => layerLister(run, hosts));
+  const listers = runs.map((run) => createLayerLister(run, hosts));
   return (name, withDefaults) => {
     const layers = [...new Set(listers.flatMap((list) => list(name)))].filter(
       ({ kind }) => withDefaults || kind !== 'role_defaults',
     );
+    // A key may be a template that gives the name, as in `set_fact: {"{{ item }}_port": 80}`.
     const findValue = ({ vars }: PlayLayer): Span | undefined =>
       (findEntry(vars, name) ?? vars.entries.find(({ key }) => mayBe(key, name)))?.value;
     const project = runs[0]?.interpreter.project;
@@ -44,49 +47,54 @@ export function openSetters(
   };
 }
 
-/** Returns a function that gives all maps of variables in one play that may set a name. */
-function layerLister(
+/** Returns a function that gives all *layers*, or maps of variables, in one play that may set a name. */
+function createLayerLister(
   run: PlayRun,
   askedHosts: readonly string[],
 ): (name: string) => readonly PlayLayer[] {
   const { layers, sharing } = run.interpreter;
-  const { facts, loaded, added } = run.state;
+  const { facts: factsAndResults, loaded: includedVars, added: varsOfAddHost } = run.state;
   const hosts = askedHosts.filter((host) => run.appliesTo(host) !== 'no');
-  // For each role, the functions (stacks) that give the layers of its defaults, `vars/` and parameters for some names.
+  // Each role has three *stacks*: functions that give the layers of its defaults, `vars/` and parameters by names.
   const roles = new Set(
     run.steps.flatMap(({ kind, scope }) => (kind === 'role' ? [scope.role()] : [])),
   );
   return (name) => {
     const names = [name];
-    // What the play itself sets, once for each kind of host.
+    // What the play itself sets. `classify` groups the hosts by their result, so its keys are the distinct results.
     const ofPlay = sharing.classify(
       (host) => listWrittenLayers(endOf(run), host, names),
       () => hosts,
     );
-    // What its tasks may set. `guesses` gives that from the text of a task. It is the same for all hosts, so one is
-    // asked, unless the task reaches other hosts (`isShared`).
-    const listWritten = <T>(log: Log<T>): readonly T[] =>
+    // What the tasks in a log may set. A log covers the whole playbook, but of other plays only `add_host` counts.
+    // `guesses` reads the text of a task. That gives the same for all hosts, so only the first is asked, unless the
+    // task also sets variables on other hosts (`isShared`).
+    const listSetByTasks = <T>(log: Log<T>): readonly T[] =>
       log
         .find(names)
         .filter(({ step }) => step.run === run || step.task?.action === 'add_host')
         .flatMap(({ guesses, isShared }) =>
           hosts.slice(0, isShared ? undefined : 1).flatMap(guesses),
         );
+    // The `vars` and the loop variables of single tasks.
     const varsOfTasks = listSteps(run.steps, ({ text }) => hasWord(text, name))
       .filter(({ task, node }) => task !== undefined && node.source.text.includes(name))
       .flatMap((step) => [...listTaskVars(step), ...listOwnItems(step)]);
     return [
       ...[...ofPlay.keys()].flatMap(listAllLayers),
       ...[...roles].flatMap((stacks) => Object.values(stacks).flatMap((stack) => stack(names))),
-      ...listWritten(added),
-      ...listWritten(loaded).flatMap((stack) => stack(names)),
-      ...listWritten(facts),
+      ...listSetByTasks(varsOfAddHost),
+      ...listSetByTasks(includedVars).flatMap((stack) => stack(names)),
+      ...listSetByTasks(factsAndResults),
       ...layers.load(varsOfTasks, names),
     ];
   };
 }
 
-/** Whether the gap is a file with errors whose text has the name. Only a question about that name finds it. */
+/**
+ * Whether a *gap*, a note that something could not be read, is about a file with errors whose text has the name. Files
+ * are parsed on demand, so only a question about that name finds the errors.
+ */
 export function isBrokenWith({ files }: Project, { kind, span }: Gap, name: string): boolean {
   return (
     kind === 'invalid' &&

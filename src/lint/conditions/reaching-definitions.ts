@@ -1,7 +1,9 @@
 /**
- * Says which definitions of a variable can reach a task that reads it, from the written files alone. A `set_fact`
- * earlier in the same file replaces all others, for example, and the `vars` of another task do not count. No play runs
- * for this.
+ * Says which definitions of a variable can reach a task that reads it, from the written files alone:
+ *
+ *     - set_fact: {retries: 3}                # reaches the last task, and replaces a value from `group_vars`
+ *     - {command: a, vars: {retries: many}}   # does not reach it
+ *     - {command: b, when: retries > 1}
  */
 import type { Definition } from '../../analysis/search/definitions.js';
 import { isPlay } from '../../analysis/file-users/file-users.js';
@@ -33,13 +35,15 @@ export interface Reader {
  * are too many. Several rules share it, so each name is searched once.
  */
 export const indexDefinitions = oncePerRun((files: LintedFiles, hosts: LintedHosts | undefined) => {
-  const inlineByName = once(() => groupedBy(listInline(hosts), ({ name }) => name));
+  const inventoryVariablesByName = once(() =>
+    groupedBy(listInventoryVariables(hosts), ({ name }) => name),
+  );
   const listAll = oncePerKey((name): readonly Definition[] => {
     const definitions = listDefinitions(files, name);
     if (!definitions.some(({ kind }) => kind === 'inventory')) return definitions;
     // `listDefinitions` gives no values for an inventory file. So the definitions in such a file are replaced with the
     // variables that its hosts get from it, which have values.
-    const withValues = inlineByName().get(name) ?? [];
+    const withValues = inventoryVariablesByName().get(name) ?? [];
     const paths = new Set(withValues.map(({ span }) => span.source.path));
     return [...definitions.filter(({ span }) => !paths.has(span.source.path)), ...withValues];
   });
@@ -58,7 +62,7 @@ export const indexDefinitions = oncePerRun((files: LintedFiles, hosts: LintedHos
  * The variables that the inventory itself gives its hosts. Each gets the kind of the variables file that it is like:
  * `host_vars` or `group_vars`.
  */
-function listInline(hosts: LintedHosts | undefined): readonly Definition[] {
+function listInventoryVariables(hosts: LintedHosts | undefined): readonly Definition[] {
   // There is a view of the hosts for each folder of playbooks. They differ only in variables files, so the first will
   // do.
   const layers = hosts?.views.all[0]?.listHosts().flatMap((host) => host.layers);
@@ -85,7 +89,8 @@ export function isOfPlays({ kind }: Definition): boolean {
 export function runsWithTester(
   project: Project,
 ): (definition: Definition, reader: Source) => boolean {
-  const useOf = oncePerObject(({ path }: Source) => {
+  // Says which playbooks load a file.
+  const describeFile = oncePerObject(({ path }: Source) => {
     const { users = [], kind } = findLoadedUse(project, path) ?? {};
     const plays = users.filter(isPlay);
     const playbooks = new Set(plays.flatMap((play) => listPlaybooks(project, play)));
@@ -95,18 +100,19 @@ export function runsWithTester(
   });
   return (definition, reader) => {
     if (!isOfPlays(definition) || definition.span.source.path === reader.path) return true;
-    const ofSetter = useOf(definition.span.source);
-    const ofReader = useOf(reader);
+    const ofSetter = describeFile(definition.span.source);
+    const ofReader = describeFile(reader);
     if (ofSetter.mayRunWithAny || ofReader.mayRunWithAny) return true;
-    // No playbook loads the reader, which may be a role that no play uses. That may use other roles, but no playbook.
+    // No playbook loads the reader, as with a role that no play uses. Such a role may get values from other roles, but
+    // not from a playbook.
     if (ofReader.playbooks.size === 0) return !ofSetter.isPlaybook;
     return [...ofSetter.playbooks].some((playbook) => ofReader.playbooks.has(playbook));
   };
 }
 
 /**
- * Lists the definitions that can reach a reader as `nearest`. If an earlier task of the same file sets the variable,
- * that is the only one, and all that it replaces are the `others`.
+ * Lists the definitions that can reach a reader, as `nearest`. If an earlier task of the same file sets the variable,
+ * that definition is the only one, and those that it replaces are the `others`. Otherwise `others` is empty.
  */
 export function chooseDefinitions(
   project: ProjectPlace,
@@ -115,21 +121,7 @@ export function chooseDefinitions(
   name: string,
 ): readonly [nearest: readonly Definition[], others: readonly Definition[]] {
   const { source, owners } = reader;
-  const ofReader = placeOf(project, source);
-  const isSetByRole = definitions.some(
-    ({ span }) => placeOf(project, span.source).role === ofReader.role,
-  );
-  // Tests do not reach other code. If the reader's role sets the name, other roles count only with `set_fact`, and
-  // with the parameters and `vars` of a role's entry.
-  const relevant = definitions.filter(({ kind, span }) => {
-    // A definition without a role, such as one in `group_vars`, counts like one of the reader's own role.
-    const { role = ofReader.role, isTest } = placeOf(project, span.source);
-    const isNear = ofReader.role === undefined || !isSetByRole || role === ofReader.role;
-    return (
-      (ofReader.isTest || !isTest) &&
-      (isNear || kind === 'set_fact' || /^role_(?:params|entry_vars)$/.test(kind))
-    );
-  });
+  const relevant = dropUnrelated(project, definitions, source);
   const earlier = relevant.findLast((definition) => isSetEarlier(definition, reader));
   if (earlier !== undefined)
     return [[earlier], relevant.filter((definition) => definition !== earlier)];
@@ -146,6 +138,27 @@ export function chooseDefinitions(
   return [relevant.filter((definition) => !isOfOtherTaskOrPlay(definition)), []];
 }
 
+/** Drops the definitions in tests, unless the reader is in a test too, and most of those in other roles. */
+function dropUnrelated(
+  project: ProjectPlace,
+  definitions: readonly Definition[],
+  reader: Source,
+): readonly Definition[] {
+  const ofReader = placeOf(project, reader);
+  const isSetByReadersRole = definitions.some(
+    ({ span }) => placeOf(project, span.source).role === ofReader.role,
+  );
+  return definitions.filter(({ kind, span }) => {
+    // A definition without a role, such as one in `group_vars`, counts like one of the reader's own role.
+    const { role = ofReader.role, isTest } = placeOf(project, span.source);
+    if (isTest && !ofReader.isTest) return false;
+    if (ofReader.role === undefined || !isSetByReadersRole || role === ofReader.role) return true;
+    // The reader's role sets the name itself. So other roles count only with `set_fact`, and with the parameters and
+    // `vars` that they give a role which they call.
+    return kind === 'set_fact' || /^role_(?:params|entry_vars)$/.test(kind);
+  });
+}
+
 /** The kinds of definitions that may beat the `vars` of a play, block or task. */
 const aboveVars = /^(?:set_fact|register|include_vars|vars_files)$/;
 
@@ -154,6 +167,7 @@ function isSetEarlier(
   { kind, span }: Definition,
   { source, owners, seesOwnResult }: Reader,
 ): boolean {
+  // The range of the reader's own task.
   const { start = 0, end = 0 } = owners.at(-1) ?? {};
   const [outermost] = owners;
   const playStart = outermost && nodeAt(outermost, 'hosts') ? outermost.start : 0;
@@ -177,8 +191,8 @@ export function isAtHand(project: ProjectPlace, definition: Definition, reader: 
 }
 
 /**
- * The role that has a file, or else the folder of its playbook, and whether the file belongs to a test. `group_vars`
- * and `host_vars` have no role.
+ * Says to which `role` a file belongs, and whether it is part of a test. Outside roles, the folder of the playbook
+ * counts as the role. `group_vars` and `host_vars` have none.
  */
 function placeOf(
   project: ProjectPlace,

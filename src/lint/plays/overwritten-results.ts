@@ -4,6 +4,8 @@
  *     - {apt: …, register: added, when: flavour == 'old'}
  *     - {dnf: …, register: added, when: flavour == 'new'}
  *     - {command: …, when: added is changed}
+ *
+ * On an `old` host, the skipped second task replaces `added`, so the command never runs.
  */
 import { itemsAt, stringAt, textOf } from '../../analysis/playbooks/fields.js';
 import { readsIn, type Reads } from '../../analysis/playbooks/file-reads.js';
@@ -26,7 +28,7 @@ interface Registration {
   readonly index: number;
   /** The value of its `register`. */
   readonly name: Node;
-  /** The unread result that it replaces even if its task is skipped. */
+  /** The `register` of the earlier, unread result that this task replaces even if it is skipped. */
   readonly lost: Node | undefined;
 }
 
@@ -42,32 +44,33 @@ function repeatsRegister(text: string): boolean {
   return new Set(names).size < names.length;
 }
 
+/** Goes through the tasks in order, and reports a lost result at the first read of its name. */
 function checkTaskList(tasks: readonly Task[]): readonly Foldable[] {
   const findings: Foldable[] = [];
   const conditional = tasks.filter(
     (task) => nodeAt(task.node, 'register') && listConditions(task).length > 0,
   );
   // Only a name that several tasks with a condition register can be lost.
-  const byName = groupedBy(conditional, ({ node }) => stringAt(node, 'register'));
+  const conditionalByName = groupedBy(conditional, ({ node }) => stringAt(node, 'register'));
   // The latest result under each name, until a task reads it.
-  const unread = new Map<string, Registration>();
+  const unreadResults = new Map<string, Registration>();
   // The position of the last task that leads to another file. That file may read any earlier result.
   let mayBeReadUpTo = -1;
   for (const [index, task] of tasks.entries()) {
     const name = nodeAt(task.node, 'register');
     const key = textOf(name) ?? '';
-    const earlier = unread.get(key);
+    const earlier = unreadResults.get(key);
     // The earlier result is lost if nothing may have read it, and each of the two tasks may run while the other is
     // skipped.
     const isLost = earlier && earlier.index >= mayBeReadUpTo && areAlternatives(earlier.task, task);
-    if (name !== undefined && (byName.get(key)?.length ?? 0) > 1)
-      unread.set(key, { task, index, name, lost: isLost ? earlier.name : undefined });
-    for (const { name: word, span } of unread.size === 0 ? [] : listReads(task)) {
-      const result = unread.get(word);
-      // A reader with all the conditions of the later task is skipped with it, and so misses nothing.
-      if (result?.lost && needsContent(span) && mayRunAlone(task, result.task) && !isRescue(task))
-        findings.push(report(word, result.name, result.lost, span));
-      unread.delete(word);
+    if (name !== undefined && (conditionalByName.get(key)?.length ?? 0) > 1)
+      unreadResults.set(key, { task, index, name, lost: isLost ? earlier.name : undefined });
+    for (const { name: readName, span } of unreadResults.size === 0 ? [] : listReads(task)) {
+      const latest = unreadResults.get(readName);
+      // The loss matters only if this task may run while the task that has registered last is skipped.
+      if (latest?.lost && needsContent(span) && mayRunAlone(task, latest.task) && !isRescue(task))
+        findings.push(report(readName, latest.name, latest.lost, span));
+      unreadResults.delete(readName);
     }
     if (isInclude(task) || task.action === 'template') mayBeReadUpTo = index;
   }

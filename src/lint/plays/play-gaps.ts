@@ -13,13 +13,19 @@ import { listVarsOfPlays } from './ask-project.js';
 
 export const listGaps = oncePerObject((project: Project): readonly Gap[] =>
   distinctGaps([
+    // Playbooks.
     ...project.gaps,
+    // The roles and files of tasks that the plays name.
     ...project.plays.flatMap((play) => contentsOf(project, play).gaps),
+    // Files of variables, such as `vars_files` and the defaults of roles.
     ...listVarsOfPlays(project).flatMap(({ gap }) => gap ?? []),
+    // Roles that a play reaches through more chains of other roles than are followed.
     ...project.plays.flatMap((play) => contentsOf(project, play).untried),
+    // Names with templates that fit more files than are read.
     ...listNamedFiles(project).flatMap(({ isCut, text, span }) =>
       isCut === true ? noteCut(project.files, text, span) : [],
     ),
+    // Files of tasks in roles that cannot be parsed.
     ...listUnreadTasks(project),
   ]),
 );

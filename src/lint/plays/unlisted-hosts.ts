@@ -1,7 +1,7 @@
 /**
  * Finds a variable of a typed inventory that a play reads on a host which the inventory does not list: the implicit
  * `localhost`, or a host from `add_host`. A typed inventory merges its values for each listed host, so such a host gets
- * another value, or none.
+ * another value, or none. An example is a play with `hosts: localhost` that reads `domain` from the inventory's `vars`.
  */
 import { isPassed } from '../../analysis/names/unseen-setters.js';
 import {
@@ -24,14 +24,17 @@ export function findUnlistedHosts(
   files: LintedFiles,
   { inventory, resolved, unread }: LintedHosts,
 ): readonly Foldable[] {
+  // Another source of the inventory, whether it is merged in or could not be read, may list the host.
   if (inventory.format !== 'typed' || inventory.merged || unread !== undefined) return [];
   const { project } = files;
+  // Maps each name to its reads in a play and its roles.
   const indexReads = oncePerObject((play: Play) => {
     const reads = listDistinctScopes(project, [play])
       .flatMap((scope) => listReadsOfScope(project, scope))
       .flatMap((ofFile) => ofFile.listNamed());
     return groupedBy(reads, ({ name }) => name);
   });
+  // The host may get the variable from a play, a variables file or `-e`. The default of a role is no such remedy.
   const isSetElsewhere = (name: string): boolean =>
     listDefinitions(files, name).some(({ kind }) => !/^(?:inventory|role_defaults)$/.test(kind)) ||
     isPassed(project, name);
@@ -43,11 +46,13 @@ export function findUnlistedHosts(
       const { name } = difference;
       const read = plays.map((play) => indexReads(play).get(name)?.[0].span).find(Boolean);
       if (read === undefined || isSetElsewhere(name)) continue;
+      // Only the first finding for each host and variable is kept.
       memo(findings, `${label}\n${name}`, () => report(difference, label, read));
     }
   return [...findings.values()];
 }
 
+/** `hasOther` is true if the host gets another value, and false if it gets none. */
 function report({ name, entry, hasOther }: Difference, host: string, read: Span): Foldable {
   const message = hasOther
     ? `${host} gets another value of \`${name}\` than the listed hosts, since Ansible does not merge the values of groups`

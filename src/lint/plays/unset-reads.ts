@@ -1,7 +1,7 @@
 /**
  * Finds the name that was meant by a variable which nothing reads. The inventory sets `nginx_wokers`, say, while an
- * installed role reads `nginx_workers`, which nothing sets. With both halves of the mistake in sight, a missing role
- * explains neither.
+ * installed role reads `nginx_workers`, which nothing sets. Such a pair points to a typo even if other roles are not
+ * installed, and might read the first name.
  */
 import { join } from 'node:path';
 import { indexNames } from '../../analysis/search/name-index.js';
@@ -49,16 +49,19 @@ export const openUnsetReads = oncePerObject((files: LintedFiles): UnsetReads => 
     }
     return undefined;
   });
-  const byPrefix = once(() => groupedBy(indexNames(project).listWords(), prefixOf));
+  // All words in the files of the project, grouped by a prefix such as `nginx_`.
+  const wordsByPrefix = once(() => groupedBy(indexNames(project).listWords(), prefixOf));
   const listEndings = oncePerKey((prefix) =>
-    (byPrefix().get(prefix) ?? []).map((word) => word.slice(prefix.length)),
+    (wordsByPrefix().get(prefix) ?? []).map((word) => word.slice(prefix.length)),
   );
   const findSimilar: UnsetReads['findSimilar'] = (name) => {
     const prefix = prefixOf(name);
     let candidates = listEndings(prefix);
+    // The most similar endings are tried in turn, until one gives a name that is read and never set.
     for (let tries = 0; tries < maxTries; tries++) {
       const ending = nearest(name.slice(prefix.length), candidates);
       if (ending === undefined) break;
+      // Names that differ only in digits, such as `db_port` and `db_port2`, are no typos of each other.
       const read = differInLetters(name, prefix + ending) ? find(prefix + ending) : undefined;
       if (read !== undefined) return read;
       candidates = candidates.filter((other) => other !== ending);

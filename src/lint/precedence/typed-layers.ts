@@ -1,10 +1,13 @@
 /**
- * Presents the layers of a typed inventory as Ansible sees them, so that the rules about precedence need not know the kind
- * of inventory. Ansible gets one merged value for each variable, and not the values of the single tags. So only the
- * overrides between the inventory and the variables files remain. `trace-values.ts` judges those within the inventory.
+ * Presents the variables of a typed inventory as Ansible sees them, so that the rules about precedence work alike for
+ * every kind of inventory. A *layer* is one map of variables, such as the `vars` of a tag or a file in `group_vars`.
  *
- * The `rank` of a layer is its place among the groups, as Ansible orders them. The layers of the typed inventory have
- * none.
+ *     tag `web`         {port: 80, user: www}
+ *     tag `canary`      {port: 81}               # has the higher `order`
+ *     group_vars/web    {port: 8080}
+ *
+ * Ansible gets only the merged `port: 81` from the inventory, and `user` competes with no file. So two layers remain:
+ * that of `canary`, and the file. Overrides within the inventory are left to `trace-values.ts`.
  */
 import { isFileLayer } from '../../analysis/vars-use/other-uses.js';
 import { foldValue } from '../../ansible/layers/fold.js';
@@ -18,8 +21,8 @@ import { withValue } from '../../inventory/resolve/overlay.js';
 import type { HostLayers } from '../play-views.js';
 
 /**
- * Gives the layers of files their ranks. Of the inventory's variables, only those that a file sets too remain. Each has its
- * merged value, in the highest layer that sets it. A tag's layer is named after its group.
+ * Rewrites the layers of each host. The layer of a variables file gets a `rank`: the place of its group in Ansible's
+ * order. The layers of the inventory get no rank, and keep only the variables that a file sets too.
  */
 export function rankTypedLayers(
   inventory: OpenInventory,
@@ -31,43 +34,48 @@ export function rankTypedLayers(
     [...rankAllGroups(inventory.listGroups()), rankOfAll].map((group) => [group.name, group]),
   );
   const combines = inventory.readSettings(undefined).mergesMaps ? 'merge' : 'replace';
-  const rankFile = oncePerObject((layer: Layer): Layer => ({
+  const withRank = oncePerObject((layer: Layer): Layer => ({
     ...layer,
     rank: { group: layer.name === undefined ? undefined : groups.get(layer.name) },
   }));
   return hosts.map((host) => {
     const typedLayers = host.layers.filter(isOwnLayer);
     const namesInFiles = host.host.files?.names;
-    // Keeps the variables of a typed layer that a file sets too, and that no higher typed layer sets.
-    const reduceOwn = (layer: Layer, index: number): Layer | [] => {
+    // A variable that a file sets too stays in the highest typed layer that sets it, with the merged value of all these
+    // layers. A layer that keeps no variable is dropped.
+    const keepContested = (layer: Layer, index: number): Layer | [] => {
       const entries = layer.vars.entries.flatMap((entry) => {
-        const isTop =
+        const isKept =
           namesInFiles?.has(entry.key) === true &&
           typedLayers
             .slice(index + 1)
             .every(({ vars }) => findEntry(vars, entry.key) === undefined);
-        const value = isTop ? foldValue(typedLayers, entry.key) : undefined;
+        const value = isKept ? foldValue(typedLayers, entry.key) : undefined;
         return value === undefined ? [] : withValue(entry, value);
       });
       if (entries.length === 0) return [];
+      // The layer is named after the group that Ansible knows it by.
       const group = layer.kind === 'tag' ? tagGroup(layer.name ?? '', ansible) : undefined;
       const name = layer.kind === 'inventory' ? 'all' : group;
       return { ...layer, name, combines, vars: { ...layer.vars, entries } };
     };
     const layers = host.layers.flatMap((layer) => {
-      if (isOwnLayer(layer)) return reduceOwn(layer, typedLayers.indexOf(layer));
-      return isFileLayer(layer) ? rankFile(layer) : layer;
+      if (isOwnLayer(layer)) return keepContested(layer, typedLayers.indexOf(layer));
+      return isFileLayer(layer) ? withRank(layer) : layer;
     });
     return { ...host, layers };
   });
 }
 
-/** Whether a layer belongs to the typed inventory, and not to a variables file or another source. It works on any layer. */
+/**
+ * Whether a layer belongs to the typed inventory. The others come from a variables file, or from an ordinary inventory,
+ * whose layers all have a rank.
+ */
 export function isOwnLayer(layer: Layer): boolean {
   return !isFileLayer(layer) && isTypedLayer(layer);
 }
 
-/** Like `isOwnLayer`, for the layers that `rankTypedLayers` returns: there, only those of the typed inventory lack a rank. */
+/** A shorter form of `isOwnLayer`, valid only after `rankTypedLayers` has given the files their ranks. */
 export function isTypedLayer({ rank }: Layer): boolean {
   return rank === undefined;
 }
