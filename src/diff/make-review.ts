@@ -2,8 +2,8 @@
  * Turns the comparisons of all inventories into one `Review`, in three steps:
  *
  * 1. `publish/` puts their changed tasks and files into words.
- * 2. `accountForChange` checks that these words cover every changed file and edit, and adds a doubt for each that
- * they miss.
+ * 2. `accountForChange` checks that these words cover every changed file and edit. For each that they miss, it adds a
+ *    *doubt*, which the review prints under "Not known".
  * 3. `publish/` hides the secrets in the changed variables, and leaves only plain data.
  */
 import { listRuns } from './runs/list-runs.js';
@@ -39,35 +39,42 @@ export function makeReview<Reader extends Audience>(
   { failOn }: DiffPlayOptions,
   audience: Reader,
 ): Review<ChangesFor<Reader>> {
+  // Only an inventory that was compared has `hosts`.
   const compared = coverages.filter((coverage) => 'hosts' in coverage);
-  const word = openEntries(system, compared);
-  const worded = coverages.map((coverage) =>
-    'hosts' in coverage ? { ...coverage, comparison: word(coverage) } : coverage,
+  const describe = createDescriber(system, compared);
+  const describedCoverages = coverages.map((coverage) =>
+    'hosts' in coverage ? { ...coverage, comparison: describe(coverage) } : coverage,
   );
   const hosts = unite(compared, (inventory) => inventory.hosts);
-  const rest = accountForChange(system, worded, comparesTasks, hosts);
-  const entries = inventories.map((entry) => mapResult(entry, word));
-  return publish(entries, { ...rest, doubts: [...rest.doubts, ...doubts] }, audience, failOn);
+  const remainder = accountForChange(system, describedCoverages, comparesTasks, hosts);
+  const entries = inventories.map((entry) => mapResult(entry, describe));
+  return publish(
+    entries,
+    { ...remainder, doubts: [...remainder.doubts, ...doubts] },
+    audience,
+    failOn,
+  );
 }
 
 /**
- * Returns a function that words one of `all`, once. It adds the doubts about hosts that no entry names, and the
- * commands that apply the change.
+ * Returns a function that puts the comparison of one of the `inventories` into words, and caches the result. It adds
+ * the doubts about hosts that no entry of the review names, and the `ansible-playbook` commands that apply the change
+ * (`runs`).
  */
-function openEntries(
+function createDescriber(
   system: System,
-  all: readonly ComparedInventory[],
+  inventories: readonly ComparedInventory[],
 ): (findings: ComparedInventory) => WordedComparison {
   // Drops the findings that another inventory refutes, such as that no host runs a task.
-  const select = oncePerObject(openRefutedFilter(all));
-  const word = openWording(all.map(select));
-  return oncePerObject((given: ComparedInventory) => {
-    const findings = select(given);
-    const comparison = word(findings);
+  const dropRefuted = oncePerObject(openRefutedFilter(inventories));
+  const toWords = openWording(inventories.map(dropRefuted));
+  return oncePerObject((inventory: ComparedInventory) => {
+    const findings = dropRefuted(inventory);
+    const comparison = toWords(findings);
     const { calls } = findings;
     const doubts = calls ? doubtOtherHosts(calls, comparison.namedHosts) : [];
     const worded = { ...comparison, doubts: [...comparison.doubts, ...doubts] };
-    return { ...worded, runs: listRuns(system, { ...given, calls }, worded) };
+    return { ...worded, runs: listRuns(system, { ...inventory, calls }, worded) };
   });
 }
 

@@ -8,6 +8,7 @@ import { haveSameSettings } from '../model/settings-text.js';
 /** True if only comments and layout differ. The order of keys counts. */
 export function haveSameMeaning(sides: Both<PlaySide>, file: ChangedFile): boolean {
   if (file.new.endsWith('.cfg')) return haveSameSettings(filesOfSides(sides), file);
+  // Only YAML and JSON are parsed: `site.yml`, `vars.json`, or a `tasks/main` without an extension.
   if (!/(?:\.(?:ya?ml|json)|[/\\]main)$/.test(file.new)) return false;
   const { old, new: current } = mapBoth(sides, (side, key) => parseOn(side, file[key]));
   return old !== undefined && current !== undefined && isSameInOrder(old, current);

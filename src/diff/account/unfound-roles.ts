@@ -1,7 +1,7 @@
 /**
- * Finds the changed files of roles that lie outside Ansible's search path. If a play names `nginx`, and the repository has both
- * `old/nginx/` and `new/nginx/` but no `roles_path`, the review cannot pick one. It lists an edit in either as not compared,
- * with the setting that would make Ansible find that role.
+ * Finds the changed files of roles that lie outside Ansible's search path. If a play names `nginx`, and the repository
+ * has both `old/nginx/` and `new/nginx/` but no `roles_path`, the review cannot tell which folder is meant. It lists an
+ * edit in either folder as not compared, with the setting that would make Ansible find the role there.
  */
 import { dirname, join } from 'node:path';
 import { listMissing } from '../../analysis/search/project-gaps.js';
@@ -36,23 +36,27 @@ export function listUnfoundFiles(
   { files, listProjects, hosts, claimed }: UnfoundSearch,
 ): readonly UncomparedFile[] {
   const { system } = files.new;
-  const byRole = groupedBy(changed, (file) => classifyPath({ files: { system } }, file.new).role);
-  return [...byRole]
-    .flatMap(([role, ofRole]) => {
+  const byRoleFolder = groupedBy(
+    changed,
+    (file) => classifyPath({ files: { system } }, file.new).role,
+  );
+  return [...byRoleFolder]
+    .flatMap(([folder, ofRole]) => {
       const edited = ofRole.filter((file) => differs(files, file));
-      if (edited.length === 0 || system.kindOf(role) === undefined) return [];
+      if (edited.length === 0 || system.kindOf(folder) === undefined) return [];
       const missing = listProjects().flatMap(listMissingRoles);
-      // The role may be a missing one. If no play is known to use these files, a missing role beside it may use them too.
+      // The folder may hold a role that a play names and Ansible does not find. Failing that, such a role may lie
+      // beside the folder and use it, which matters only if no play is known to use the edited files.
       const reason =
-        explainUnfound(files.new, role, missing) ??
+        explainUnfound(files.new, folder, missing) ??
         (edited.some((file) => claimed.has(file.new))
           ? undefined
-          : explainByNeighbour(files.new, role, missing));
+          : explainByNeighbour(files.new, folder, missing));
       if (reason === undefined) return [];
       return edited.map((file): UncomparedFile => ({
         ...nameEdit(files, file),
         kind: 'content',
-        role: displayName(system, role),
+        role: displayName(system, folder),
         hosts,
         isUncertain: true,
         reason,
@@ -67,44 +71,53 @@ export function listMissingRoles(project: Project): readonly Gap[] {
 }
 
 /**
- * For the folder of a role that no play is known to use: the missing role that it may be, or that may use it.
- * Undefined if there is none.
+ * Explains the folder of a role that no play is known to use. The result names the missing role that the folder may
+ * hold, or that may use it. Undefined if there is no such role, or if a play does use the folder.
  */
-export function explainNamesake(project: Project, role: string): UnfoundRole | undefined {
+export function explainNamesake(project: Project, folder: string): UnfoundRole | undefined {
   const missing = listMissingRoles(project);
-  const { all } = project.files;
-  const reason = explainUnfound(all, role, missing) ?? explainByNeighbour(all, role, missing);
+  const { all: files } = project.files;
+  const reason =
+    explainUnfound(files, folder, missing) ?? explainByNeighbour(files, folder, missing);
   return (
-    reason && (listRoleUses(project).some((use) => use.role.path === role) ? undefined : reason)
+    reason && (listRoleUses(project).some((use) => use.role.path === folder) ? undefined : reason)
   );
 }
 
-/** The setting with which Ansible would find one of the `missing` roles in the folder `role`. */
+/** The setting with which Ansible would find one of the `missing` roles in this folder. */
 function explainUnfound(
   files: Files,
-  role: string,
+  folder: string,
   missing: readonly Gap[],
 ): UnfoundRole | undefined {
   const [reason] = missing.flatMap(({ name, span }) => {
     // A name such as `acme.web.nginx` can only mean a folder that ends in its last part.
-    if (!role.endsWith(name.slice(name.lastIndexOf('.') + 1))) return [];
+    if (!folder.endsWith(name.slice(name.lastIndexOf('.') + 1))) return [];
     // A play is taken to search a collection if its file mentions that anywhere.
     const searches = (collection: string): boolean => span.source.text.includes(collection);
-    const needs = findNeededSetting(files.system, role, { name, config: files.config(), searches });
+    const needs = findNeededSetting(files.system, folder, {
+      name,
+      config: files.config(),
+      searches,
+    });
     return needs ? { kind: 'unfound-role' as const, role: name, needs } : [];
   });
   return reason;
 }
 
-/** A role that is not found may use the roles beside it, which no play then names. */
+/**
+ * Like `explainUnfound`, for the folders beside this one. If a play names the missing role `web`, then `vendor/web/`
+ * may depend on `vendor/common/`, which no play names.
+ */
 function explainByNeighbour(
   files: Files,
-  role: string,
+  folder: string,
   missing: readonly Gap[],
 ): UnfoundRole | undefined {
-  const names = new Set(missing.map(({ name }) => name.split(/[./]/).at(-1)));
-  const [reason] = (files.system.listFolder(dirname(role)) ?? [])
-    .filter((name) => names.has(name.split('.').at(-1)))
-    .flatMap((name) => explainUnfound(files, join(dirname(role), name), missing) ?? []);
+  // The last part of each name, such as `nginx` for `acme.web.nginx` or `vendor/nginx`.
+  const shortNames = new Set(missing.map(({ name }) => name.split(/[./]/).at(-1)));
+  const [reason] = (files.system.listFolder(dirname(folder)) ?? [])
+    .filter((name) => shortNames.has(name.split('.').at(-1)))
+    .flatMap((name) => explainUnfound(files, join(dirname(folder), name), missing) ?? []);
   return reason && { ...reason, isNeighbour: true };
 }

@@ -1,6 +1,8 @@
 /**
- * Finds the edits that change a run, but no value and no call: a file that the settings name, and an executable bit.
- * Examples are the file of `ssh_args = -F ssh.cfg`, and `chmod -x` on a password script.
+ * Finds two kinds of edits that can change a run although no variable and no task differs:
+ *
+ * - A file that `ansible.cfg` names is edited, such as `ssh.cfg` for `ssh_args = -F ssh.cfg`.
+ * - The executable bit of a file changes, as with `chmod -x` on a password script.
  */
 import { openFileUses } from '../../analysis/file-users/file-users.js';
 import type { Project } from '../../analysis/playbooks/model.js';
@@ -23,7 +25,10 @@ import { readText } from '../model/read-text.js';
 
 interface UnseenSearch {
   readonly files: Both<Files>;
-  /** One for each inventory, and at least one. */
+  /**
+   * One for each inventory, and at least one. `origins` says where its sides are read from, and `claims.all` has all
+   * files that may have changed.
+   */
   readonly coverages: readonly { readonly origins: Both<SideOrigin>; readonly claims: Claims }[];
   /** The changed files that nothing is known to use. */
   readonly unclaimed: readonly ChangedFile[];
@@ -34,28 +39,35 @@ interface UnseenSearch {
 export function listUnseenEdits(search: UnseenSearch): readonly UncomparedFile[] {
   const { files, coverages, hosts } = search;
   const sides = itemAt(coverages, 0).origins;
-  const isNamed = createSettingsTest(search);
-  const isUsed = createUseTest(search);
+  const isNamedBySettings = createSettingsTest(search);
+  const doesModeMatter = createModeTest(search);
   const describe = (file: ChangedFile, reason: FileReason): UncomparedFile => ({
     ...nameEdit(files, file),
     kind: 'settings',
     hosts,
     reason,
   });
-  const named = search.unclaimed.filter((file) => isNamed(file) && differs(files, file));
-  const paths = new Set(named.map((file) => file.new));
-  const all = coverages.flatMap(({ claims }) => claims.all);
+  const editedSettingsFiles = search.unclaimed.filter(
+    (file) => isNamedBySettings(file) && differs(files, file),
+  );
+  const listedPaths = new Set(editedSettingsFiles.map((file) => file.new));
+  const changedFiles = coverages.flatMap(({ claims }) => claims.all);
   // The files whose executable bit changes, unless they are listed already, or the bit has no effect.
-  const ofModes = lastOfEach(all, (file) => file.new).flatMap((file) => {
+  const modeChanges = lastOfEach(changedFiles, (file) => file.new).flatMap((file) => {
     const bits = mapBoth(sides, ({ isExecutable }, key) => isExecutable(file[key]));
     if (bits.old === undefined || bits.new === undefined || bits.old === bits.new) return [];
-    if (paths.has(file.new) || !(isNamed(file) || isUsed(file))) return [];
+    if (listedPaths.has(file.new) || !(isNamedBySettings(file) || doesModeMatter(file))) return [];
     return describe(file, { kind: 'new-mode', isExecutable: bits.new });
   });
-  return [...named.map((file) => describe(file, { kind: 'named-by-settings' })), ...ofModes];
+  return [
+    ...editedSettingsFiles.map((file) => describe(file, { kind: 'named-by-settings' })),
+    ...modeChanges,
+  ];
 }
 
-/** Returns a test for the files that `ansible.cfg` names on either side. A removed file is named only on the old one. */
+/**
+ * Returns a test for the files that `ansible.cfg` names on either side. A removed file is named only on the old side.
+ */
 function createSettingsTest({ coverages }: UnseenSearch): (file: ChangedFile) => boolean {
   const listOn = (key: keyof ChangedFile): ReadonlySet<string> => {
     const configured = unite(coverages, ({ origins }) =>
@@ -68,10 +80,10 @@ function createSettingsTest({ coverages }: UnseenSearch): (file: ChangedFile) =>
 }
 
 /**
- * Returns a test for the files whose mode has an effect: a script among the sources, and a file that a task copies or
- * renders. The mode of a playbook or of a file of tasks or variables has none.
+ * Returns a test for the files whose mode has an effect: an inventory script, and a file that a task copies or renders.
+ * The mode of a playbook or of a file of tasks or variables has none.
  */
-function createUseTest({ coverages, listProjects }: UnseenSearch): (file: ChangedFile) => boolean {
+function createModeTest({ coverages, listProjects }: UnseenSearch): (file: ChangedFile) => boolean {
   const uses = once(() => listProjects().map((project) => openFileUses(project, [])));
   return ({ new: path }) =>
     coverages.some(({ origins }) => {

@@ -1,7 +1,11 @@
 /**
- * The steps of `diff` that follow the comparison of two inventories. They compare the projects around these: the
- * variables as plays see them, and then the tasks and files of each host. The result also has the *doubts*, which say
- * what could not be checked.
+ * Continues `diff` after two inventories have been compared, and finds out what the change means for the playbooks:
+ *
+ * 1. `comparePlaybooks` compares the variables as plays see them, and finds the changed files that plays use.
+ * 2. `compareCalls` compares the tasks and files of each host.
+ * 3. `listWarnings` looks for new warnings, only with `--fail-on warning`.
+ *
+ * The result also has the *doubts*, which say what could not be checked, such as a new version of a collection.
  */
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import { mayReachCreatedHosts } from '../account/created-hosts.js';
@@ -58,17 +62,17 @@ interface ProjectChange extends LoadedChange {
 export async function compareProjects(
   { system, analysis }: Machine,
   sides: Both<PlaySide>,
-  { origins, loaded, inGit, listed, names }: ProjectChange,
+  { origins, loaded, inGit, listed: inventoryDiff, names }: ProjectChange,
   { play, openLinter, work = startReviewWork(play.asksForTasks) }: ProjectSettings,
 ): Promise<Outcome<ProjectFindings>> {
   // A value is secret if it comes from a file that a reader of the repository cannot read.
   const isUnreadable = createOriginTest(system, { origins, loaded }, sides.new, play.isPublished);
   const isOneInventory = isSameInventory(sides, names);
-  const change = { listed, inGit, isOneInventory };
-  const { value, diagnostics } = await comparePlaybooks(system, sides, change, play);
-  const { diff, notices, changed, claims, comparesTasks, omitsTasks } = value;
+  const change = { listed: inventoryDiff, inGit, isOneInventory };
+  const { value: playbooks, diagnostics } = await comparePlaybooks(system, sides, change, play);
+  const { diff, notices, changed, claims, comparesTasks, omitsTasks } = playbooks;
   // A *bump* is a changed version of a role or collection in a file of requirements.
-  const { bumps, uncompared } = findBumps(sides, changed.differing, value.uncompared);
+  const { bumps, uncompared } = findBumps(sides, changed.differing, playbooks.uncompared);
   const isForPeople = play.audience === 'people';
   const findsWarnings = play.failOn === 'warning' && openLinter !== undefined;
   // For people, a value is also hidden if a template uses it as a password.
@@ -78,8 +82,9 @@ export async function compareProjects(
     ? compareCalls(sides, {
         ...changed,
         files: changed.reachable,
+        // The changed `group_vars` and `host_vars` that this inventory or its plays use.
         owners: listClaimedOwners(sides, changed, claims),
-        changes: [...listed.changes, ...listed.reordered],
+        changes: [...inventoryDiff.changes, ...inventoryDiff.reordered],
         // The tasks that no edit can reach are not evaluated, unless this switch for the tests says so.
         skips: system.env.INVENTORY_SCRIPT_COMPARE_ALL !== '1',
         work,
@@ -102,13 +107,14 @@ export async function compareProjects(
     omitsTasks,
     notices,
     mayReachCreatedHosts: comparesTasks && mayReachCreatedHosts(sides.new, diff.changes),
-    doubts: [...ofTasks.doubts, ...listProjectDoubts(sides, value, bumps)],
+    doubts: [...ofTasks.doubts, ...listProjectDoubts(sides, playbooks, bumps)],
   };
   const forLint = findsWarnings && { openLinter, machine: analysis.files, origins, loaded };
   const warnings = forLint
     ? await listWarnings(sides, forLint, { comparison, changed, ofCalls })
     : undefined;
-  // A file that only fits a computed name, and that no host gets, does not count as used after all.
+  // A file is `unpicked` if it only fits a computed name such as `{{ os }}.conf`, and no host gets it. It then does not
+  // count as used after all.
   const coverage = withoutUnpicked(sides, { claims, evidence }, unpicked);
   return { value: { comparison, calls, warnings, ...coverage }, diagnostics };
 }
@@ -121,7 +127,9 @@ function isSameInventory(sides: Both<PlaySide>, names: Both<SideName>): boolean 
     : names.old.path === names.new.path;
 }
 
-/** What may affect the plays unseen: other search paths, other versions of roles and collections, and lookup plugins. */
+/**
+ * What may affect the plays unseen: other search paths, other versions of roles and collections, and lookup plugins.
+ */
 function listProjectDoubts(
   sides: Both<PlaySide>,
   { diff, changed, comparesTasks }: ComparedPlaybooks,

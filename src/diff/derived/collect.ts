@@ -1,7 +1,7 @@
 /**
- * Collects the *derived* values, which change because their templates read a change. Each is filed under that change
- * and its own path, with its old and new result on each host. The functions at the end join equal results for the
- * output.
+ * Collects the *derived* values, which change because their templates read a change. If `domain` changes, `url:
+ * "http://{{ domain }}/"` is filed under that change and the path `url`, with its old and new result on each host.
+ * `joinResults` and `joinDerived` later merge equal results for the output.
  */
 import type { Path } from '../../analysis/templates/convert-value.js';
 import { notesOf } from '../../analysis/templates/evaluate-value.js';
@@ -84,7 +84,8 @@ export function createCollector(allowance: Allowance, evaluated: EvaluatedSides)
       const hosts = [host];
       collected.last = { before, after, hosts };
       results.push({ old, new: current, hosts });
-      // A note may quote a value, so there is none near a secret.
+      // A note says why a play may see another result. It may quote a value, so there is none near a secret. Of the old
+      // side, only the note that the installed Ansible may give another result is kept.
       if (!isSecret && !hasPassword)
         for (const note of [...before.notes.filter(isOldCoreNote), ...notesOf(after)])
           notes.set(note.text, note);
@@ -121,7 +122,7 @@ function toResult(
   return { kind: 'unknown', reason: obstacle.message, obstacle, origin };
 }
 
-/** Joins the hosts whose results have the same key. Gives up if there are more than `limit` keys. */
+/** Joins the hosts whose results have the same key. Undefined if there are more than `limit` keys. */
 export function joinResults(
   results: readonly DerivedResult[],
   keyOfResult = keyOfWholeResult,

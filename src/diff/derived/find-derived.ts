@@ -5,7 +5,8 @@
  *
  * A result that is secret or not known is listed if it reads a change. It is never compared, because that would reveal
  * something about the secret.
- * Loads late: only inventories with templates need it.
+ *
+ * This module is loaded on demand, since only inventories with templates need it.
  */
 import { compareResults, visitTemplatePairs } from '../../analysis/templates/compare-results.js';
 import type { Path } from '../../analysis/templates/convert-value.js';
@@ -53,7 +54,7 @@ export interface DerivedRequest {
 }
 
 /** The variables of a host that follow from its name and its groups. */
-const ofMembership = [
+const membershipVariables = [
   'group_names',
   'inventory_hostname',
   'inventory_hostname_short',
@@ -72,24 +73,24 @@ export function withDerivedValues(
   // `structure` has the changes of hosts, tags, groups, services and options.
   const changesGroups = index.structure.length > 0;
   const { readers, viewAll } = request;
-  const changed = [...index.variables.keys(), ...(changesGroups ? ofMembership : [])];
-  // First, the text of the templates tells which variables are worth evaluating. `followReaders` maps each variable that
-  // reads one of the names, at any depth, to that name.
+  const changedNames = [...index.variables.keys(), ...(changesGroups ? membershipVariables : [])];
+  // First, the text of the templates tells which variables are worth evaluating. `followReaders` maps each variable
+  // that reads one of the names, at any depth, to that name.
   const readersOfOtherHosts = followReaders(readers, [
     'hostvars',
     ...(changesGroups ? ['groups'] : []),
   ]);
   // A template that reads `vars` may read any changed variable.
-  const roots = followReaders(readers, [...changed, 'vars']);
+  const readersOfChanges = followReaders(readers, [...changedNames, 'vars']);
   // The variables that have a template. One that has changed itself is evaluated too, to show its results.
-  const templated = new Set([...readers.values()].flatMap((names) => [...names]));
-  // A host without a change of its own is only reached through what it reads of other hosts.
+  const templatedNames = new Set([...readers.values()].flatMap((names) => [...names]));
+  // The variables to evaluate. A host without a change of its own can differ only through what it reads of other hosts.
   const namesOnAnyHost = [...readersOfOtherHosts.keys()].sort(byCodePoint);
   const namesOnChangedHosts = [
     ...new Set([
       ...namesOnAnyHost,
-      ...roots.keys(),
-      ...changed.filter((name) => templated.has(name)),
+      ...readersOfChanges.keys(),
+      ...changedNames.filter((name) => templatedNames.has(name)),
     ]),
   ].sort(byCodePoint);
   if (namesOnChangedHosts.length === 0) return changes;
@@ -99,15 +100,15 @@ export function withDerivedValues(
   const findCause = createCauseFinder({
     ...mapBoth(sides, ({ evaluator }) => evaluator.inventory),
     index,
-    roots,
+    roots: readersOfChanges,
     mayReach: (name) =>
-      roots.has(name) || readersOfOtherHosts.has(name) || name.startsWith('inventory_'),
+      readersOfChanges.has(name) || readersOfOtherHosts.has(name) || name.startsWith('inventory_'),
   });
+  // The allowance limits the total size of the results that are kept.
   const collector = createCollector(
     chargingOmitted(request.allowance ?? createAllowance(), interpreter),
     sides,
   );
-  /** The change that is blamed for a difference that no read explains. */
   const fallback = viewAll ? undefined : (index.structure[0] ?? changes[0]);
   const search: DerivedSearch = { index, findCause, collector, sides, fallback };
   const soleChanges = indexSoleChanges(changes);
@@ -144,6 +145,7 @@ function indexSoleChanges(changes: readonly Change[]): ReadonlyMap<string, Chang
  */
 function openSides(request: DerivedRequest, interpreter: FileInterpreter): Both<EvaluatedSide> {
   const { resolved: newer, documents } = request.new;
+  // The files of the inventory. Only an inventory in one of Ansible's own formats has `ordinaryGroups`.
   const files =
     newer.ordinaryGroups === undefined
       ? [newer.inventory.path]
@@ -196,14 +198,15 @@ function collectIfChanged(host: SearchOnHost, path: Path, old: Node, current: No
   const after = sides.new.evaluator.evaluate(scopes.new, current, path);
   const verdict = compareResults(before, after);
   if (verdict === 'same') return;
-  // Otherwise a result is secret or unknown, and so only may differ.
+  // Any other verdict means that a result is secret or unknown, and so only may differ.
   const isCertain = verdict === 'different';
-  const edit = findChangeAt(index, scopes.new.host, path);
+  const editOfTemplate = findChangeAt(index, scopes.new.host, path);
   // The edit of the template itself is listed already. Without known results, there is nothing to add to it.
-  if (edit !== undefined && !isCertain) return;
-  // An uncertain difference is only recorded if the template is seen to read a change.
+  if (editOfTemplate !== undefined && !isCertain) return;
+  // The cause is the edit of the template itself, or else a change that the template is seen to read. Only a certain
+  // difference may be blamed on a change without such a read.
   const cause =
-    edit ??
+    editOfTemplate ??
     (isCertain ? onlyCause : undefined) ??
     findCause({ evaluator: sides.new.evaluator, scope: scopes.new, node: current, path }) ??
     findCause({ evaluator: sides.old.evaluator, scope: scopes.old, node: old, path }) ??

@@ -1,8 +1,10 @@
 /**
- * Judges one call of the new side that has a *fault*, such as an undefined variable. It decides whether the fault is
- * new, whether the review shows it, and whether it stops the *gate*, which is `diff --fail-on`. A fault is
- * *conditional* if only a run decides whether the task is reached, and *caught* if `ignore_errors`, a `rescue` or
- * `failed_when` may let the host go on.
+ * Decides whether a change is to blame for a task that fails on the new side, whether the review shows the failure, and
+ * whether it stops `diff --fail-on` (the *gate*). If the change deletes `port`, a task that reads `{{ port }}` is a new
+ * failure. If the task lacked `port` before too, it is not.
+ *
+ * A *call* is the task on one host, and its *fault* is what goes wrong. A fault `isConditional` if only a run decides
+ * whether the task is reached, and `isCaught` if `ignore_errors`, a `rescue` or `failed_when` may let the host go on.
  */
 import { missesFact } from '../../analysis/catalog/compared-calls.js';
 import { endsRun } from '../../analysis/catalog/faults/model.js';
@@ -37,22 +39,26 @@ export function judgeCall(
   const lost = fault.isCaught ? undefined : findLostDefinition(sides, faulty);
   if (lost !== undefined)
     return {
-      reason: isEvident(faulty) ? { kind: 'fault', fault } : { kind: 'lost-name', name: lost.name },
+      reason: isNewlyCertain(faulty)
+        ? { kind: 'fault', fault }
+        : { kind: 'lost-name', name: lost.name },
       missingName: lost,
       isNewFailure: true,
       isNewIfReached: false,
-      isShown: isOnRealHost || isEvident(faulty),
+      isShown: isOnRealHost || isNewlyCertain(faulty),
     };
   if (!mayStopGate(faulty)) return undefined;
-  const names = listMissingNames(sides.new, faulty);
+  const missingNames = listMissingNames(sides.new, faulty);
   // A name `isExpected` if the play asks the user for it, so that its absence is no mistake.
-  const unasked = names.filter(({ isExpected }) => !isExpected);
-  // The review names one of them, preferably one that the old call did not lack too.
+  const unexpectedNames = missingNames.filter(({ isExpected }) => !isExpected);
+  // The review names one missing variable, preferably an unexpected one that the old call did not lack.
   const missingName =
-    unasked.find(({ name }) => old?.fault?.missingNames.includes(name) !== true) ??
-    unasked[0] ??
-    names[0];
-  const isOld = once(() => failedBefore(sides.old, faulty, unasked));
+    unexpectedNames.find(({ name }) => old?.fault?.missingNames.includes(name) !== true) ??
+    unexpectedNames[0] ??
+    missingNames[0];
+  const isOld = once(() => failedBefore(sides.old, faulty, unexpectedNames));
+  // A fault is held against the change unless the play catches it, the play asks for the missing name, or the old side
+  // failed too.
   const isNew =
     !fault.isCaught &&
     (findsWarnings || !fault.isConditional) &&
@@ -65,13 +71,13 @@ export function judgeCall(
     isNewFailure,
     isOld,
     isNewIfReached: isNew && fault.isConditional && isOnRealHost,
-    isShown: (isEvident(faulty) && !isOld()) || (isNewFailure && isOnRealHost),
+    isShown: (isNewlyCertain(faulty) && !isOld()) || (isNewFailure && isOnRealHost),
   };
 }
 
 /**
- * The status of a file that Ansible refuses to load only on this side. Like a call, it stops the gate unless only a run
- * decides whether it is reached.
+ * The status of a file that Ansible refuses to load only on this side. A new refusal stops the gate, unless there are
+ * `conditions` on the way to the file that only a run decides.
  */
 export function judgeRefusal(
   { isCertain }: JudgedRefusal,
@@ -85,17 +91,18 @@ export function judgeRefusal(
 
 /** Whether a fault can stop the gate. Some kinds count only if the old call shows that they worked before. */
 function mayStopGate({ fault, old }: FaultyCall): boolean {
-  // A new assertion that is false may wait for a value of the run. It counts if the same condition held before, and no
-  // other was false.
+  // A newly written `assert` that is false may just wait for a value that the run supplies. So it counts only if one of
+  // its false conditions held on the old side, and no condition was false there.
   if (fault.kind === 'false assertion') {
     const checks = old?.checks?.get('that') ?? [];
-    const held = new Set(checks.flatMap(({ written, holds }) => (holds ? written : [])));
+    const heldBefore = new Set(checks.flatMap(({ written, holds }) => (holds ? written : [])));
     return (
       checks.every(({ holds }) => holds !== false) &&
-      fault.assertions.some((code) => held.has(code))
+      fault.assertions.some((code) => heldBefore.has(code))
     );
   }
-  // A new task of a role may notify a handler of the plays that use the role elsewhere.
+  // A new task of a role may notify a handler that only other plays have, so it counts only if the old task notified
+  // something too.
   if (fault.kind === 'missing handler') return old !== undefined && old.notifies.length > 0;
   if (fault.kind !== 'missing source') return fault.isCertain;
   // A source that Git ignores may exist where Ansible runs, so it counts only if the old side had it in Git.
@@ -103,16 +110,18 @@ function mayStopGate({ fault, old }: FaultyCall): boolean {
     return old?.files[0]?.source?.endsWith(`/${fault.ignoredName}`) === true;
   // A build may create the source of a new `copy`, whose fault is therefore not certain. If the old call wrote a file,
   // the fault counts only if its source could be read then.
-  const before = old?.files[0]?.content.kind;
-  return before === undefined ? fault.isCertain : before !== 'missing' && before !== 'not rendered';
+  const oldContent = old?.files[0]?.content.kind;
+  return oldContent === undefined
+    ? fault.isCertain
+    : oldContent !== 'missing' && oldContent !== 'not rendered';
 }
 
 /**
- * Whether the task certainly fails, and did not certainly fail before. The review then says so even if the gate passes,
- * as it does for a name that the play asks for. A conditional fault counts only if it fails wherever it is reached: a
- * condition that gives no boolean, or a fact that is read as a variable.
+ * Whether the task certainly fails, and did not certainly fail before. The review then shows the failure even if the
+ * gate passes. A conditional fault counts only in two cases, which fail wherever they are reached: a condition that
+ * gives no boolean, and a fact that is read as a variable.
  */
-function isEvident({ call, fault, old }: FaultyCall): boolean {
+function isNewlyCertain({ call, fault, old }: FaultyCall): boolean {
   if (!fault.isCertain || fault.isCaught || old?.fault?.isCertain === true) return false;
   if (fault.kind === 'no boolean') return true;
   if (fault.kind === 'false assertion') return false;

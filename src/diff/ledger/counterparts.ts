@@ -1,7 +1,10 @@
 /**
- * Looks up what the other side of a change has for an edited value. A *leaf* is one scalar with its keys, and a *unit* is the task
- * or variable that holds it. If `mode: 0644` becomes `mode: "0644"`, the leaf *survives*. If it becomes `mode: "0600"`, the two
- * leaves are *rivals*.
+ * Looks up what the other side of a change has in place of an edited value. If `mode: 0644` becomes `mode: "0644"`, the
+ * value *survives*, since only its spelling differs. If it becomes `mode: "0600"`, the two values are *rivals*.
+ *
+ * In the code, a `Leaf` is one scalar with the keys that lead to it, and a unit is the task, play or variable that
+ * holds it. The `scope` of a leaf says what its keys belong to: a module such as `copy`, a `task`, a `play` or a
+ * `variable`.
  */
 import { findWrittenUses } from '../../analysis/search/uses.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -26,12 +29,12 @@ export interface Counterparts {
   readonly isRenamed: (unit: PlacedUnit) => boolean;
 }
 
-/** `pools` has the edited units, and those of the unchanged files that only this side runs. */
+/** `unitsBySide` has the edited units, and those of the unchanged files that only this side runs. */
 export function openCounterparts(
-  pools: Both<readonly PlacedUnit[]>,
+  unitsBySide: Both<readonly PlacedUnit[]>,
   evidence: JoinedEvidence,
 ): Counterparts {
-  const variables = mapBoth(pools, (units) =>
+  const variables = mapBoth(unitsBySide, (units) =>
     groupedBy(
       units.filter(({ kind }) => kind === 'variable'),
       ({ name }) => name,
@@ -39,41 +42,45 @@ export function openCounterparts(
   );
   const renames = findRenames(variables, evidence);
   const newNames = new Set(renames.values());
-  const computed = findComputedNames(variables);
-  const rename = (text: string): string =>
+  const computedNames = findComputedNames(variables);
+  const applyRenames = (text: string): string =>
     text.replaceAll(/\w+/g, (word) => renames.get(word) ?? word);
   // `spell` gives equal texts for values that mean the same, and starts that of a template with `template`. In an old
   // template, the renamed variables get their new names.
   const spellAsNew = ({ side }: PlacedUnit, leaf: Leaf): string => {
     const spelled = spell(leaf);
-    return side === 'old' && spelled.startsWith('template') ? rename(spelled) : spelled;
+    return side === 'old' && spelled.startsWith('template') ? applyRenames(spelled) : spelled;
   };
-  // The scope and the first key, such as `copy dest`, or `variable port`. Only leaves with the same top can be rivals.
-  const topOf = ({ kind, name }: PlacedUnit, { scope, keys }: Leaf): string =>
+  // The head of a leaf is its scope and its first key, such as `copy dest` or `variable port`. Only leaves with the
+  // same head can be rivals.
+  const headOf = ({ kind, name }: PlacedUnit, { scope, keys }: Leaf): string =>
     kind === 'variable' ? `${scope} ${name}` : `${scope} ${keys[0] ?? ''}`;
   const keyOf = (unit: PlacedUnit, leaf: Leaf): string =>
-    JSON.stringify([topOf(unit, leaf), leaf.keys, spellAsNew(unit, leaf)]);
-  const literals = mapBoth(
-    pools,
+    JSON.stringify([headOf(unit, leaf), leaf.keys, spellAsNew(unit, leaf)]);
+  const leafKeys = mapBoth(
+    unitsBySide,
     (units) => new Set(units.flatMap((unit) => unit.leaves.map((leaf) => keyOf(unit, leaf)))),
   );
-  const byTop = mapBoth(pools, (units) => {
+  const leavesByHead = mapBoth(unitsBySide, (units) => {
     const leaves = new Map<string, Leaf[]>();
     for (const unit of units)
-      for (const leaf of unit.leaves) memo(leaves, topOf(unit, leaf), () => []).push(leaf);
+      for (const leaf of unit.leaves) memo(leaves, headOf(unit, leaf), () => []).push(leaf);
     return leaves;
   });
   return {
-    survives: (unit, leaf) => literals[otherOf(unit.side)].has(keyOf(unit, leaf)),
+    survives: (unit, leaf) => leafKeys[otherOf(unit.side)].has(keyOf(unit, leaf)),
     listRivals: (unit, leaf) =>
-      findOverlapping(byTop[otherOf(unit.side)].get(topOf(unit, leaf)) ?? [], leaf),
+      findOverlapping(leavesByHead[otherOf(unit.side)].get(headOf(unit, leaf)) ?? [], leaf),
     variables,
     isRenamed: ({ side, name }) =>
-      computed.has(name) || (side === 'old' ? renames.has(name) : newNames.has(name)),
+      computedNames.has(name) || (side === 'old' ? renames.has(name) : newNames.has(name)),
   };
 }
 
-/** `at` has the leaves at each path. `below` has, for each path, one of the leaves that lie deeper in it. */
+/**
+ * A path is the keys of a leaf, joined by line breaks. `at` maps a path to the leaves there, and `below` maps it to one
+ * of the leaves that lie deeper.
+ */
 const indexByPath = oncePerObject((leaves: readonly Leaf[]) => {
   const at = groupedBy(leaves, ({ keys }) => keys.join('\n'));
   const below = new Map<string, Leaf>();
@@ -91,11 +98,12 @@ function findOverlapping(leaves: readonly Leaf[], leaf: Leaf): readonly Leaf[] {
   ];
 }
 
+/** The paths above a leaf. For the keys `a` and `b`, these are the empty path and `a`. */
 function listParents({ keys }: Leaf): readonly string[] {
   return keys.map((_key, depth) => keys.slice(0, depth).join('\n'));
 }
 
-/** Equal for variables with the same values. `mask` may take out what is not to count. */
+/** A text that is equal for variables with the same values. `mask` may take out what is not to count. */
 function spellAll(
   units: readonly PlacedUnit[] | undefined,
   mask: (text: string) => string = String,
@@ -112,12 +120,13 @@ function spellAll(
 function findComputedNames(variables: Counterparts['variables']): ReadonlySet<string> {
   return new Set(
     sideKeys.flatMap((side) =>
-      [...variables[side]].flatMap(([template, facts]) => {
+      [...variables[side]].flatMap(([template, definitions]) => {
+        // Matches a name that is one plain template, such as `{{ key }}`. The variable `key` must have a single value.
         const [, key = ''] = /^\{\{ *(\w+) *\}\}$/.exec(template) ?? [];
-        const [leaf, more] = variables[side].get(key)?.flatMap(({ leaves }) => leaves) ?? [];
-        if (leaf === undefined || more !== undefined) return [];
+        const [leaf, secondLeaf] = variables[side].get(key)?.flatMap(({ leaves }) => leaves) ?? [];
+        if (leaf === undefined || secondLeaf !== undefined) return [];
         const name = textOf(leaf.value);
-        const isSame = spellAll(variables[otherOf(side)].get(name)) === spellAll(facts);
+        const isSame = spellAll(variables[otherOf(side)].get(name)) === spellAll(definitions);
         return isSame ? [template, key, name] : [];
       }),
     ),
@@ -130,25 +139,25 @@ function findRenames(
   { projects }: JoinedEvidence,
 ): ReadonlyMap<string, string> {
   // The names that only one side has. Two of them are a rename if they have the same values.
-  const lone = mapBoth(variables, (byName, side) =>
+  const unsharedBySide = mapBoth(variables, (byName, side) =>
     [...byName.keys()].filter(
       (name) => !variables[otherOf(side)].has(name) && !name.startsWith('ansible_'),
     ),
   );
-  const loneNames = new Set(concatBoth(lone));
+  const unsharedNames = new Set(concatBoth(unsharedBySide));
   // A value may read another variable that is renamed too, so all these names are masked in it.
   const mask = (text: string): string =>
-    text.replaceAll(/\w+/g, (word) => (loneNames.has(word) ? '?' : word));
-  const byValue = mapBoth(lone, (names, side) =>
+    text.replaceAll(/\w+/g, (word) => (unsharedNames.has(word) ? '?' : word));
+  const byValue = mapBoth(unsharedBySide, (names, side) =>
     groupedBy(names, (name) => spellAll(variables[side].get(name), mask)),
   );
-  const isGone = (name: string): boolean =>
+  const isUnusedNow = (name: string): boolean =>
     projects.new.every((project) => findWrittenUses(project, name).length === 0);
   return new Map(
     [...byValue.old].flatMap(([value, names]) =>
       names.flatMap((name, index) => {
         const newName = byValue.new.get(value)?.[index];
-        return newName !== undefined && isGone(name) ? [[name, newName] as const] : [];
+        return newName !== undefined && isUnusedNow(name) ? [[name, newName] as const] : [];
       }),
     ),
   );

@@ -1,12 +1,13 @@
 /**
- * Decides the *fate* of one edited value in a task, block, play or role entry, which says whether the review must doubt that
- * edit (see `model.ts`). A new `name` is `harmless`. A `dest` that moves into a variable is `rewritten`, if the calls stay equal.
- * A new `dest` for which the review shows nothing is `unexplained`. The first rule that fits wins.
+ * Decides whether the review accounts for one edited value in a task, block, play or role entry. The answer is a
+ * `Fate`, and only an unexplained fate makes the review warn that it may have missed something:
  *
- * The *unit* is the task or play, and the *leaf* is the value. A leaf *survives* if the other side has it too, and its
- * *rivals* are the values that the other side has under the same key. A *finding* is what the comparison of tasks has made
- * of a unit. Its `stage` is `skipped` if no host runs the unit, `traced` if it was not evaluated because it looked
- * unchanged, and otherwise `equal` or `differs`.
+ *     the task has an entry in the review                        shown
+ *     only its `name` is new                                     harmless
+ *     `dest` moves into a variable, and the task does the same   rewritten
+ *     `dest` is new, and yet the review shows nothing            unexplained
+ *
+ * In the code, the `leaf` is the value with its keys, and the `unit` is the task or play that holds it.
  */
 import { entriesOf } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -42,9 +43,14 @@ export interface Change {
   readonly isMovedFile: (name: string) => boolean;
 }
 
+/** The first rule that fits wins. */
 export function judgeLeaf(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
-  const finding = findStep(change.evidence, unit);
+  // The `stage` of the finding says what the comparison of tasks has made of the unit. It is `skipped` if no host runs
+  // it, `traced` if it looked unchanged and was not evaluated, and otherwise `equal` or `differs`.
+  const finding = findingOfUnit(change.evidence, unit);
   if (finding?.stage === 'differs' && !isUnprintedOuterKeyword(change, unit, leaf)) return shown;
+  // A label, such as `name`, only describes. A leaf `survives` if the other side has it too, perhaps spelled
+  // differently.
   if (leaf.role === 'label' || change.counterparts.survives(unit, leaf)) return harmless;
   if (isPatternOfShownPlay(change, unit, leaf)) return shown;
   if (finding === undefined) return judgeUntraced(change.evidence, unit);
@@ -54,19 +60,20 @@ export function judgeLeaf(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
   if (!isRewritten(change, unit, leaf, finding)) return describeUnexplained(change, unit, leaf);
   // A `set_fact` is shown through the tasks that change because of its facts.
   if (change.evidence.feedsDifference(unit)) return shown;
+  // The equal result proves nothing if the value reads a variable that was only assumed to be undefined.
   return namesAny(leaf, finding.assumedNames) ? hangsOnUndefined : rewritten;
 }
 
 /**
- * What the comparison has found for a unit. A role's metadata is no step, so it gets the finding of its file, or else
- * counts as compared and equal. The import of a playbook always counts as that.
+ * What the comparison has found for a unit. A role's metadata is no task, so it gets the finding of its file, or else
+ * counts as equal. An `import_playbook` always counts as equal.
  */
-function findStep(evidence: JoinedEvidence, unit: PlacedUnit): Finding | undefined {
-  if (unit.kind === 'metadata') return evidence.ofFile(unit.path) ?? compared;
-  return unit.kind === 'import' ? compared : evidence.ofStep(unit);
+function findingOfUnit(evidence: JoinedEvidence, unit: PlacedUnit): Finding | undefined {
+  if (unit.kind === 'metadata') return evidence.ofFile(unit.path) ?? comparedAndEqual;
+  return unit.kind === 'import' ? comparedAndEqual : evidence.ofStep(unit);
 }
 
-const compared: Finding = { stage: 'equal', isSkipAssumed: false, assumedNames: new Set() };
+const comparedAndEqual: Finding = { stage: 'equal', isSkipAssumed: false, assumedNames: new Set() };
 
 /**
  * Whether a leaf is a keyword of a play or role entry that both sides have, and the review does not print that keyword.
@@ -77,9 +84,13 @@ function isUnprintedOuterKeyword(
   unit: PlacedUnit,
   { keys: [key = ''], role }: Leaf,
 ): boolean {
-  const isAbove = (unit.kind === 'play' || unit.kind === 'role entry') && stays(unit);
+  const isKeptPlayOrRole = (unit.kind === 'play' || unit.kind === 'role entry') && stays(unit);
   return (
-    isAbove && role === 'value' && key !== 'hosts' && key !== 'tags' && !evidence.isPrinted(key)
+    isKeptPlayOrRole &&
+    role === 'value' &&
+    key !== 'hosts' &&
+    key !== 'tags' &&
+    !evidence.isPrinted(key)
   );
 }
 
@@ -107,20 +118,24 @@ function judgeUntraced(evidence: JoinedEvidence, { side, path }: PlacedUnit): Fa
   return evidence.isLoaded(path) ? unexplained('no-play-runs') : skippedByAll;
 }
 
-/** Whether equal calls explain an edit, because it is one of the known ways to say the same in other words. */
+/**
+ * Whether an edit is one of the known ways to say the same in other words. Only then is it explained by the fact that
+ * the hosts make the same calls of modules as before.
+ */
 function isRewritten(change: Change, unit: PlacedUnit, leaf: Leaf, { stage }: Finding): boolean {
   const [key = ''] = leaf.keys;
-  // Such a leaf only decides which calls are made, as `loop` does, so equal calls say all about it.
+  // A `plumbing` leaf, such as `loop`, only decides which calls are made, so equal calls say all about it.
   if (leaf.role === 'plumbing') return true;
-  // If a `set_fact` is added or removed as a whole, its facts are judged as variables, and its `no_log` needs no fate of
-  // its own.
+  // If a `set_fact` is added or removed as a whole, its facts are judged as variables, and its `no_log` needs no fate
+  // of its own.
   const facts = key === 'no_log' ? unit.leaves.filter(({ scope }) => scope === 'set_fact') : [];
   if (facts.length > 0 && !facts.some((fact) => change.counterparts.survives(unit, fact)))
     return true;
+  // The remaining rules rely on equal calls, so the unit must have been evaluated.
   if (stage === 'traced') return false;
   if (key === 'when' && leaf.role === 'condition') return true;
   if (key === 'hosts' && leaf.scope === 'play') return !isReorderedPattern(change, unit, leaf);
-  // The keyword is only added or removed, and has no other value on the other side.
+  // The keyword is only added or removed. The *rivals* of a leaf are the other side's values under the same key.
   if (key === 'gather_facts' && change.counterparts.listRivals(unit, leaf).length === 0)
     return true;
   if (key === 'src' && change.isMovedFile(textOf(leaf.value))) return true;
@@ -157,6 +172,7 @@ export function isExtractedOrTemplate(
   // The leaf is a literal. If its rival just reads a variable that the change adds or edits, that variable must have
   // this literal or a template as a value.
   return rivals.filter(computes).some((rival) => {
+    // `spell` gives a normal form of the value, which is `template {{motd_path}}` for `"{{ motd_path }}"`.
     const [, name = ''] = /^template \{\{(\w+)\}\}$/.exec(spell(rival)) ?? [];
     const values = counterparts.variables[otherOf(unit.side)]
       .get(name)
@@ -184,8 +200,10 @@ function changesOnlyScope(
   // therefore changes it, unless the play gathers no facts.
   const affectsGathering =
     leaf.scope === 'role entry' && !evidence.listSurroundings(unit).some(gathersNothing);
-  const others = scopes.filter((scope) => scope !== 'play' || !affectsGathering);
-  if (others.some((scope) => counterparts.survives(unit, { ...leaf, scope }))) return true;
+  const equivalentScopes = scopes.filter((scope) => scope !== 'play' || !affectsGathering);
+  if (equivalentScopes.some((scope) => counterparts.survives(unit, { ...leaf, scope })))
+    return true;
+  // Otherwise the keyword must repeat an inherited value, or the default if none is inherited.
   const inherited = evidence
     .listSurroundings(unit)
     .flatMap((node) => readKeywordOf(node, leaf.scope, key));
@@ -207,6 +225,7 @@ function readKeywordOf(owner: Node, scope: string, key: string): readonly Leaf[]
 /** Unlike `become`, these cannot be turned on from the command line. */
 const offByDefault = new Set(['ignore_errors', 'no_log', 'run_once']);
 
+/** Whether the text of a value has one of the names as a word. */
 export function namesAny({ value }: Leaf, names: ReadonlySet<string>): boolean {
   return names.size > 0 && (textOf(value).match(/\w+/g) ?? []).some((word) => names.has(word));
 }

@@ -1,8 +1,11 @@
 /**
- * Stricter rules for the edits of a project whose inventory cannot be read. That inventory can override any default, so equal
- * calls prove nothing. An edit then passes only if it is harmless by its text alone, or if no play reaches it. A new name of a
- * task passes, for example, but a renamed variable does not. A *unit* is a task or variable, and its *fate* says whether
- * the review must doubt its edit (see `model.ts`).
+ * Stricter rules for the edits of a project whose inventory cannot be read. That inventory can override any default, so
+ * it proves nothing that the tasks do the same with the variables in Git. An edit then passes only if its text shows
+ * that it is harmless, or if no play reaches it. A new name of a task passes, for example, but a renamed variable does
+ * not.
+ *
+ * The verdict on an edit is its `Fate`, and the review warns of each edit whose fate is `unexplained`. A *unit* is a
+ * task, block, play or variable, and its `leaves` are its scalars with their keys.
  */
 import type { Files } from '../../ansible/files/files.js';
 import type { Span } from '../../base/source/source.js';
@@ -28,21 +31,22 @@ import { readSource } from '../../analysis/playbooks/project-files.js';
 export const noChangeWithGitVariables = withoutEffect('equal-calls');
 
 /**
- * The stricter fate of an edit. A `rewritten` one, which gives equal calls, becomes unexplained. So does an `idle` one,
- * which reaches no host, unless that holds whatever the hosts are (`isUnreached`).
+ * The stricter fate of an edit. An edit that gives the same result in other words (`rewritten`) becomes unexplained. So
+ * does an edit that reaches no host (`idle`), unless that holds whatever the hosts are (`isUnreached`).
  */
 export function withoutHosts(fate: Fate): Fate {
   if (fate.kind === 'rewritten') return noChangeWithGitVariables;
   if (fate.kind !== 'idle' || fate.isUnreached) return fate;
+  // A stray template is one that no task names. A variable of the unseen inventory may name it.
   return fate === strayTemplate
     ? unexplained('unnamed-template')
     : { kind: 'unexplained', reason: fate.reason, isOfGitVariables: true };
 }
 
 /**
- * Doubts the *displaced* units, which keep their text but not their place, unless the review shows them. In another
- * place, a variable has another precedence, and a task has other conditions. Each of the `pairs` is a unit on both
- * sides. They are those of one file, or with `changesFile` those that leave one file for another.
+ * Marks as unexplained the tasks and variables that keep their text but move, unless the review shows them. In another
+ * place, a variable has another precedence, and a task has other conditions. Each of the `pairs` is one unit on both
+ * sides. With `changesFile` they all move to another file, and otherwise they all stay in theirs.
  */
 export function judgeDisplaced(
   evidence: JoinedEvidence,
@@ -56,30 +60,30 @@ export function judgeDisplaced(
     (list, side) =>
       new Set(list.flatMap((pair) => (pair[side].kind === 'block' ? pair[side].span.start : []))),
   );
-  const partners = new Map(pairs.map((pair) => [pair.old.span.start, pair.new.span.start]));
+  const newOffsetOf = new Map(pairs.map((pair) => [pair.old.span.start, pair.new.span.start]));
   // Whether a task lies in other kept blocks than before. The old blocks are compared by the offsets of their new
   // partners.
   const changesBlock = (pair: Both<PlacedUnit>): boolean => {
-    const around = mapBoth(pair, (unit, side) =>
+    const enclosingBlocks = mapBoth(pair, (unit, side) =>
       evidence
         .listSurroundings(unit)
         .filter(({ source, start }) => source === unit.span.source && keptBlocks[side].has(start))
-        .map(({ start }) => (side === 'old' ? partners.get(start) : start)),
+        .map(({ start }) => (side === 'old' ? newOffsetOf.get(start) : start)),
     );
-    return around.old.join() !== around.new.join();
+    return enclosingBlocks.old.join() !== enclosingBlocks.new.join();
   };
   return pairs.flatMap((pair) => {
     const unit = pair.new;
     const isVariable = unit.kind === 'variable';
-    // A unit is quiet if the review does not show it, either itself or through the facts that it sets. The variables of
-    // a task move with that task, and are not judged here.
-    const isQuiet = isVariable
+    // The review reports a unit whose result `differs`, and a `set_fact` whose facts make another task differ. A
+    // variable that belongs to a task (`unit.task`) moves with that task, and is not judged here.
+    const isUnreported = isVariable
       ? unit.task === undefined && evidence.ofVariable(unit.name)?.stage !== 'differs'
       : unit.kind === 'task' &&
         evidence.ofStep(unit)?.stage !== 'differs' &&
         !evidence.feedsDifference(unit);
     const hasMoved = (): boolean => changesFile || (!isVariable && changesBlock(pair));
-    if (!isQuiet || !hasMoved()) return [];
+    if (!isUnreported || !hasMoved()) return [];
     const fate = unexplained(isVariable ? 'moved-variable' : 'moved-task');
     // The unit is listed at its new place, which also accounts for the old one.
     return [
@@ -89,7 +93,10 @@ export function judgeDisplaced(
   });
 }
 
-/** Whether a file has the same units in the same places on both sides, apart from their labels and spelling. */
+/**
+ * Whether a file has the same units in the same places on both sides, apart from their spelling and from labels such as
+ * `name`.
+ */
 export function isSameByText(files: Both<Files>, file: ChangedFile): boolean {
   const { old, new: current } = mapBoth(file, (path, side) => {
     const source = readSource(files[side], path);
@@ -104,7 +111,10 @@ export function isSameByText(files: Both<Files>, file: ChangedFile): boolean {
   return old === current;
 }
 
-/** A text that is equal for units of the same meaning and place. Empty for one with nothing but labels, such as `galaxy_info`. */
+/**
+ * A text that is equal for units of the same meaning and place. There is none for metadata that only describes, such as
+ * `galaxy_info`.
+ */
 function spellUnit(root: Node, { kind, name, span, leaves }: PlacedUnit): readonly string[] {
   const texts = leaves
     .filter(({ role }) => role !== 'label')

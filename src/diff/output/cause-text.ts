@@ -11,7 +11,10 @@ export function reachText({ plays = [] }: Cause): string {
   return plays.length === 0 ? '' : `, in ${nameSome(plays, plays.length > 2 ? 1 : 2)}`;
 }
 
-/** A source `sets` a variable, and `gives` the membership of a group. "They" are the hosts. */
+/**
+ * "They" are the hosts. The verb is `sets` if the cause explains a variable, and `gives` if it explains the membership
+ * of a group.
+ */
 export function causeText(cause: Cause, verb: 'sets' | 'gives' = 'sets'): string {
   const { kind, reason, over = '', plays = [] } = cause;
   const subject = nameSource(cause);
@@ -23,6 +26,7 @@ export function causeText(cause: Cause, verb: 'sets' | 'gives' = 'sets'): string
     case 'left':
       return `${subject}, which they no longer have`;
     case 'silent': {
+      // These sources are named in the plural, as in "the host's own vars" or "group_vars".
       const isPlural = /^(?:inventory|host)$|_vars$|_files$/.test(kind);
       // "For them", because the hosts may have left the play, while its files are unchanged.
       return `${subject}, which no longer ${isPlural ? 'set' : verb} it${plays.length > 0 ? ' for them' : ''}`;

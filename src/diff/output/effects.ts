@@ -34,7 +34,8 @@ export const maxAddedRows = 30;
 const maxFollowingRows = 300;
 
 export function foldEffects(effects: readonly Effect[]): readonly Effect[] {
-  return foldOverflow(foldVariants(splitBy(effects, keyOfEdit).map(toExample)));
+  const oneForEachEdit = splitBy(effects, keyOfEdit).map(toExample);
+  return foldOverflow(foldVariants(oneForEachEdit));
 }
 
 /** Equal for scopes with the same hosts and inventories. */
@@ -48,9 +49,11 @@ export function keyOfScope({ hosts, inventories, standIn }: Scope): string {
  */
 function keyOfEdit(effect: Effect): unknown {
   const { origin, rows, hosts, isEdited } = effect;
+  // An effect without an origin is its own key, and so stays alone.
   if (origin === undefined) return effect;
   // Git shows a task that is newly written or deleted, so one example is enough whatever its values are.
   if (isEdited && isAddedOrRemoved(effect)) return origin;
+  // The printed text is split at the arrow of `old → new`. A row with `+` has only new text.
   const words: Both<string[]> = { old: [], new: [] };
   for (const { sign, cells } of rows)
     for (const { text } of cells) {
@@ -58,6 +61,7 @@ function keyOfEdit(effect: Effect): unknown {
       pushAll(words.old, listWords(before, hosts));
       pushAll(words.new, listWords(after, hosts));
     }
+  // `keepSurplus` cancels the words that both sides have.
   return JSON.stringify([origin, keepSurplus(words)]);
 }
 
@@ -71,24 +75,26 @@ function listWords(text: string, [host = '']: readonly string[]): readonly strin
 function toExample(variants: Group<Effect>): Effect {
   const [first, second] = variants;
   if (second === undefined) return first;
-  return { ...join(variants), rows: extendEntry(first.rows, aside('(one example; -v shows all)')) };
+  return {
+    ...mergeEffects(variants),
+    rows: extendEntry(first.rows, aside('(one example; -v shows all)')),
+  };
 }
 
 /** Shows the first `maxVariants` variants of each task or template, and one row for the rest. */
 function foldVariants(effects: readonly Effect[]): readonly Effect[] {
-  // An effect without an origin is its own key, and so stays alone.
-  return splitBy(effects, (effect) => effect.origin ?? effect).flatMap((all) => {
+  return splitBy(effects, (effect) => effect.origin ?? effect).flatMap((variants) => {
     // The variants with the most rows have the most to say, so the others are folded.
-    const [firstFolded, ...otherFolded] = all
+    const [firstFolded, ...otherFolded] = variants
       .toSorted((left, right) => right.rows.length - left.rows.length)
       .slice(maxVariants);
     // Folding a single variant would save nothing.
-    if (firstFolded === undefined || otherFolded.length === 0) return withoutSharedLines(all);
+    if (firstFolded === undefined || otherFolded.length === 0) return withoutSharedLines(variants);
     const folded = new Set([firstFolded, ...otherFolded]);
-    const rest = join([firstFolded, ...otherFolded]);
+    const rest = mergeEffects([firstFolded, ...otherFolded]);
     const cells = [nameSome(rest.names), 'with other values', aside('(-v lists them)')];
     return [
-      ...withoutSharedLines(all.filter((effect) => !folded.has(effect))),
+      ...withoutSharedLines(variants.filter((effect) => !folded.has(effect))),
       { ...rest, rows: [row(rest.sign, cells)] },
     ];
   });
@@ -96,7 +102,7 @@ function foldVariants(effects: readonly Effect[]): readonly Effect[] {
 
 /** Replaces the effects beyond the limits on rows with one row for each kind and set of hosts. */
 function foldOverflow(effects: readonly Effect[]): readonly Effect[] {
-  const room = { addedOrRemoved: maxAddedRows, following: maxFollowingRows };
+  const rowsLeft = { addedOrRemoved: maxAddedRows, following: maxFollowingRows };
   const overflow = new Set<Effect>();
   const editsFirst = effects.toSorted(
     (left, right) => Number(right.isEdited) - Number(left.isEdited),
@@ -105,8 +111,8 @@ function foldOverflow(effects: readonly Effect[]): readonly Effect[] {
     const kind = isAddedOrRemoved(effect) ? 'addedOrRemoved' : 'following';
     // What the user has edited is never folded, except for added or removed tasks.
     if (effect.isEdited && (kind === 'following' || effect.noun === 'variable')) continue;
-    if (room[kind] <= 0) overflow.add(effect);
-    room[kind] -= effect.rows.length;
+    if (rowsLeft[kind] <= 0) overflow.add(effect);
+    rowsLeft[kind] -= effect.rows.length;
   }
   // An effect within the limits is its own key, and so stays alone. A group of up to three is not worth folding.
   const groups = splitBy(effects, (effect) =>
@@ -116,7 +122,7 @@ function foldOverflow(effects: readonly Effect[]): readonly Effect[] {
   );
   return groups.flatMap((group): Effect | Group<Effect> => {
     if (group.length <= 3) return group;
-    const rest = join(group);
+    const rest = mergeEffects(group);
     const cells = [
       counted(rest.names.length, `more ${rest.noun}`),
       nameSome(rest.names, rest.isEdited ? Infinity : 3),
@@ -130,7 +136,7 @@ function isAddedOrRemoved({ sign }: Effect): boolean {
   return sign === '+' || sign === '-';
 }
 
-function join(group: Group<Effect>): Effect {
+function mergeEffects(group: Group<Effect>): Effect {
   return {
     ...group[0],
     ...joinScopes(group),

@@ -41,47 +41,50 @@ export function describeVerdict(
   { unknowns, uncompared }: Unknowns,
   quote: Quote,
 ): string {
-  // The *gate* is `--fail-on`. Its verdict does not count if the command fails with 2. A *doubt*, which `selectDoubts`
-  // picks by its kind, is something that could not be checked.
+  // The gate is `--fail-on`. Its verdict does not count if the command fails with exit code 2.
   const passes = verdict.gate === 'passes' && verdict.exitCode !== 2;
-  const warnings = unite(
+  const warningCount = unite(
     merged.warnings,
     ({ code, subject, place }) => `${code} ${subject ?? place.text}`,
   ).length;
-  const regained = listNames(selectDoubts(merged, 'regained-role')).length;
-  const unseen = describeUnseenHosts(merged);
+  // `selectDoubts` picks, by kind, from the things that could not be checked. This kind is a role that only the new
+  // side can find.
+  const regainedRoles = listNames(selectDoubts(merged, 'regained-role')).length;
+  const unseenHostsText = describeUnseenHosts(merged);
+  // The sentences about what fails or changes. A sentence that does not apply is false or empty, and is dropped.
   const findings = [
     ...describeFailures(merged, quote),
-    warnings > 0 && `${counted(warnings, 'new warning stops', 'new warnings stop')} the gate`,
-    regained > 0 && `${counted(regained, 'role is', 'roles are')} now found`,
+    warningCount > 0 &&
+      `${counted(warningCount, 'new warning stops', 'new warnings stop')} the gate`,
+    regainedRoles > 0 && `${counted(regainedRoles, 'role is', 'roles are')} now found`,
     describeHostChanges(merged),
     describeEffects(merged, quote),
     // The changes of the inventory are named only if no task or file changes, or if some hosts were not compared.
-    (unseen !== '' || listEffects(merged).length === 0) &&
+    (unseenHostsText !== '' || listEffects(merged).length === 0) &&
       describeInventoryChanges(merged, verdict, quote),
   ].filter(Boolean);
-  const unread = selectDoubts(merged, 'unknown-hosts').flatMap(({ sources }) => sources);
+  const unreadSources = selectDoubts(merged, 'unknown-hosts').flatMap(({ sources }) => sources);
   // Whether some hosts are known all the same, from another inventory or another source.
   const knowsSomeHosts = merged.reviews.some(
     (review) => review.verdict.areHostsKnown || review.names.new.otherSources,
   );
   // The sentences about what is not known, which end the line.
-  const gaps = [
-    unseen,
+  const caveats = [
+    unseenHostsText,
     !verdict.areHostsKnown &&
-      `${describeUnreadSources(unread, quote)}, so ${knowsSomeHosts ? 'some' : 'the'} hosts are not known`,
+      `${describeUnreadSources(unreadSources, quote)}, so ${knowsSomeHosts ? 'some' : 'the'} hosts are not known`,
     unknowns > 0 && `${counted(unknowns, 'thing is', 'things are')} not known`,
     uncompared.length > 0 &&
       `${nameSome(uncompared.map(quote))} ${plural(uncompared.length, 'was', 'were')} not compared`,
   ];
-  if (verdict.outcome === 'equal' && !passes && warnings === 0) {
-    const same = merged.doubts.some(({ weight }) => weight === 'assumption')
+  if (verdict.outcome === 'equal' && !passes && warningCount === 0) {
+    const noDifferences = merged.doubts.some(({ weight }) => weight === 'assumption')
       ? 'no differences in what could be read'
       : 'no differences';
-    return gaps.some(Boolean) ? joinSentences([same, ...gaps]) : same;
+    return caveats.some(Boolean) ? joinSentences([noDifferences, ...caveats]) : noDifferences;
   }
-  const nothing = findings.length === 0 && describeNoFindings(merged, verdict);
-  return joinSentences([passes && 'The gate passes', ...findings, nothing, ...gaps]);
+  const noFindingsText = findings.length === 0 && describeNoFindings(merged, verdict);
+  return joinSentences([passes && 'The gate passes', ...findings, noFindingsText, ...caveats]);
 }
 
 /** Empty unless a limit on the work has stopped the comparison. */
@@ -129,6 +132,7 @@ function comparesAllTasks({ comparesTasks, reviews }: MergedReview): boolean {
 
 /** Such as "2 hosts are added and 1 host is disabled". */
 function describeHostChanges(merged: MergedReview): string {
+  // The word is the action, such as "added", or else "enabled" or "disabled" for a host that is `switched`.
   const byWord = countNames(
     listHostChanges(merged),
     ({ action, switched }) => switched?.to ?? action,
@@ -147,12 +151,13 @@ function describeEffects(merged: MergedReview, quote: Quote): string {
   const effects = listEffects(merged);
   if (effects.length === 0) return '';
   const scope = joinScopes(effects);
-  const certain = unite(effects.filter(isCertain), ({ hosts }) => hosts);
-  const extent =
-    certain.length < scope.hosts.length && merged.areHostsKnown ? 'Changes up to' : 'Changes';
+  const certainHosts = unite(effects.filter(isCertain), ({ hosts }) => hosts);
+  // "Up to" says that some of the hosts only may change.
+  const certainVerb =
+    certainHosts.length < scope.hosts.length && merged.areHostsKnown ? 'Changes up to' : 'Changes';
   const verb = effects.every(({ status }) => status === 'may change' || status === 'fails')
     ? 'May change'
-    : extent;
+    : certainVerb;
   const handlers = unite(effects, ({ status, notifies }) =>
     status.startsWith('no longer') ? [] : notifies,
   );
@@ -173,7 +178,7 @@ function describeInventoryChanges(
     ...gather(merged.reviews, (review) => review.changes.others),
     ...listVariables(merged).map(({ change, ...scope }) => ({ ...change, ...scope })),
   ];
-  const named = [
+  const changedThings = [
     ...changes.map(({ subject, name }) => ({
       noun: subject === 'file' ? 'unreadable file' : subject.replace('_', ' '),
       name,
@@ -183,18 +188,20 @@ function describeInventoryChanges(
       name,
     })),
   ];
-  if (named.length === 0) return '';
-  const counts = countNames(named, ({ noun }) => noun).map(([noun, count]) => counted(count, noun));
+  if (changedThings.length === 0) return '';
+  const counts = countNames(changedThings, ({ noun }) => noun).map(([noun, count]) =>
+    counted(count, noun),
+  );
   const scope = joinScopes(changes.map(({ hosts = [], inventories }) => ({ hosts, inventories })));
   const where = scope.hosts.length === 0 ? '' : ` on ${countHosts(merged, scope, quote)}`;
   const changesNoTask =
     comparesAllTasks(merged) &&
     merged.reviews.every(({ tasks, files }) => tasks.length + files.length === 0);
-  const spared = isExhaustive
+  const taskRemark = isExhaustive
     ? ', but no task or file changes'
     : ', and no task is known to change';
   const verb = counts.length === 1 && counts.join().startsWith('1 ') ? 'changes' : 'change';
-  return `${joinWithAnd(counts)} ${verb}${where}${changesNoTask ? spared : ''}`;
+  return `${joinWithAnd(counts)} ${verb}${where}${changesNoTask ? taskRemark : ''}`;
 }
 
 /**

@@ -26,6 +26,7 @@ export function listVariables({ reviews }: MergedReview): readonly Variable[] {
   );
 }
 
+/** The entry of its own, for a variable that changes no task and no file. */
 export function toVariableEffect(merged: MergedReview, variable: Variable): Effect {
   const { hosts, inventories, change } = variable;
   return {
@@ -41,11 +42,13 @@ export function toVariableEffect(merged: MergedReview, variable: Variable): Effe
 }
 
 /**
- * If the value is a template, its old and new result are shown in place of its text. The text appears with `-v`, if
- * the results cannot be shown, or if only some items of a long value are edited.
+ * The entry of one variable. If its value is a template, the old and new result are shown in place of the text of the
+ * template. The text is shown with `-v`, if the results cannot be shown, or if only some `parts` of a long value are
+ * edited.
  */
 function describeVariable({ isVerbose, comparesTasks }: MergedReview, variable: Variable): Entry {
   const { change, hosts } = variable;
+  // The `results` are what templates give before and after the change: that of this variable, and those that read it.
   const { results = [], notes = [] } = change.derived ?? {};
   const title = `variable ${titleOfVariable(change)}`;
   const cells = [...describeReach(variable, isVerbose), at(change.new?.place ?? change.old?.place)];
@@ -54,14 +57,16 @@ function describeVariable({ isVerbose, comparesTasks }: MergedReview, variable: 
   const ownResult = results.find(
     (other) => other.name === change.name && other.hosts.length === hosts.length,
   );
-  const words =
+  const oldAndNewResult =
     isVerbose || change.parts || typeof ownResult?.words === 'string'
       ? undefined
       : ownResult?.words;
   return [
-    ...(words ? pairRows(title, words, cells) : valueRows(change, title, cells)),
+    ...(oldAndNewResult
+      ? pairRows(title, oldAndNewResult, cells)
+      : valueRows(change, title, cells)),
     ...results
-      .filter((other) => !words || other !== ownResult)
+      .filter((other) => !oldAndNewResult || other !== ownResult)
       .flatMap((other) => resultRows(other, hosts)),
     ...(isVerbose || !comparesTasks ? notes : []).map((note) => remark(`note: ${note}`)),
   ];
@@ -78,14 +83,16 @@ function titleOfVariable({ name, old, reorders }: ShownChange): string {
 /** The cells that say for which host the values are shown, and why the value changes. */
 function describeReach(variable: Variable, isVerbose: boolean): Cells {
   const { cause, change, differ } = variable;
-  // A value that was simply edited or removed needs no explanation beside its place. The reason `silent` says that its
-  // source no longer sets it.
-  const isPlain =
+  // A value that was simply edited or removed needs no explanation beside its place, unless it comes from another
+  // inventory (`upstream`). The reason `silent` says that its source no longer sets it.
+  const needsNoReason =
     cause?.reason === 'edited'
       ? cause.kind !== 'upstream'
       : cause?.reason === 'silent' && change.action === 'removed';
   const reason =
-    cause && (isVerbose || !isPlain) ? `because of ${causeText(cause)}${reachText(cause)}` : '';
+    cause && (isVerbose || !needsNoReason)
+      ? `because of ${causeText(cause)}${reachText(cause)}`
+      : '';
   return [
     differ === 'values'
       ? `on ${nameHosts(change.hosts?.slice(0, 1) ?? [])}; the others have other values`
@@ -94,7 +101,10 @@ function describeReach(variable: Variable, isVerbose: boolean): Cells {
   ];
 }
 
-/** The changes of one variable as a cause, such as "port 80 → 8080, group_vars/web.yml:3". Only a single short change has values. */
+/**
+ * The changes of one variable as a cause, such as "port 80 → 8080, group_vars/web.yml:3". The values are printed only
+ * for a single short change.
+ */
 export function describeAsCause(name: string, variables: readonly Variable[]): string {
   const [variable, secondChange] = variables;
   if (variable === undefined) return name;

@@ -34,35 +34,43 @@ import { nameSome } from '../../base/text/some-names.js';
 
 interface Published {
   readonly lines: readonly ChangeLine[];
-  /** Names the variables that have changed behind hidden values, as in "db_password changed (not shown)". May be empty. */
+  /** Names the variables that changed behind hidden values, as in "db_password changed (not shown)". May be empty. */
   readonly hiddenRemark: string;
 }
 
 /** After this many lines, the rest of a change is only counted. */
 const maxLines = 40;
 
-/** A changed line that is longer than `maxWhole` is cut around its differences. */
+/**
+ * `contents` has the text of each side, as segments of plain text and values. A changed line that is longer than
+ * `maxWhole` is cut around its differences.
+ */
 export function publishLines(
   contents: Both<readonly Segment[]>,
-  given: HidingRules,
+  baseRules: HidingRules,
   maxWhole = maxWidth,
 ): Published {
   // A side is *exposed* if it lacks a secret that the other side reads, and so may have that secret as plain text.
   const exposed = listExposedSides(mapBoth(contents, inputsOf));
-  const hiding = { ...given, redactedSides: new Set([...given.redactedSides, ...exposed]) };
+  const hiding = { ...baseRules, redactedSides: new Set([...baseRules.redactedSides, ...exposed]) };
   const sides = mapBoth(contents, (segments) => openSide(segments, hiding.isCommand));
   // Where a secret comes or goes, a line that only moves may hold its plain text, so moved lines are left out.
-  const all = compareLines(
+  const allChanged = compareLines(
     mapBoth(sides, ({ lines }) => lines),
     hiding.redactedSides.size > 0,
   );
-  const shows = mapBoth(sides, (_side, key) => createValueTest(sides[otherOf(key)], key, hiding));
+  const mayShowValue = mapBoth(sides, (_side, key) =>
+    createValueTest(sides[otherOf(key)], key, hiding),
+  );
 
-  const changed = collapseHiddenValues(all, sides, shows);
-  const show = createLinePrinter(sides, all, shows, hiding);
+  const changedLines = collapseHiddenValues(allChanged, sides, mayShowValue);
+  const printLine = createLinePrinter(sides, allChanged, mayShowValue, hiding);
   const findContext = mapBoth(sides, ({ lines: ofSide }) => createContextFinder(ofSide, hiding));
   const hiddenNames = new Set<string>();
-  /** Notes the variables behind the hidden values of a line, if the other side does not read the same text. */
+  /**
+   * Collects the variables behind the hidden values of a line, if the other side does not read the same text. An index
+   * at the end is dropped, so `keys[0]` is noted as `keys`.
+   */
   const noteHidden = ({ key, hidden }: ShownLine): void => {
     for (const { name, text } of listInputs(hidden.map(({ inputs }) => inputs)).filter(isWritten))
       if (name !== '' && !sides[otherOf(key)].read().has(text))
@@ -70,21 +78,25 @@ export function publishLines(
   };
   const lines: ChangeLine[] = [];
   const joinedTexts = new Set<string>();
-  let previous: Context = { text: '', isInBranch: false };
+  let previousContext: Context = { text: '', isInBranch: false };
   let shownCount = 0;
   // A hunk is a run of changed lines with no unchanged line between them.
-  for (const hunk of splitBy(changed, (edited) => edited.hunk)) {
+  for (const hunk of splitBy(changedLines, (edited) => edited.hunk)) {
     if (lines.length >= maxLines) break;
+    // The context is printed above a hunk. It names the section of the file and the Jinja branch that the hunk is in.
     const context = findContext[hunk[0].key](hunk[0].index);
     // An ellipsis ends a branch, so that the lines after it do not seem to be in it.
-    if (context.text !== previous.text && (context.text !== '' || previous.isInBranch))
+    if (
+      context.text !== previousContext.text &&
+      (context.text !== '' || previousContext.isInBranch)
+    )
       lines.push({ sign: ' ', text: escapeControls(context.text) || '…' });
-    previous = context;
+    previousContext = context;
     const firstLines = sideKeys.flatMap((key) =>
       hunk.filter((edited) => edited.key === key).slice(0, maxLines / 2),
     );
     shownCount += firstLines.length;
-    const shown = joinAlike(firstLines.map(show), joinedTexts, maxWhole, noteHidden);
+    const shown = joinAlike(firstLines.map(printLine), joinedTexts, maxWhole, noteHidden);
     // The lines of a hunk are sorted by their signs.
     for (const sign of '-+~')
       pushAll(
@@ -92,8 +104,8 @@ export function publishLines(
         shown.filter((edited) => edited.sign === sign),
       );
   }
-  if (shownCount < changed.length)
-    lines.push({ sign: ' ', text: `… and ${changed.length - shownCount} more` });
+  if (shownCount < changedLines.length)
+    lines.push({ sign: ' ', text: `… and ${changedLines.length - shownCount} more` });
   const hiddenRemark =
     hiddenNames.size === 0 ? '' : `${nameSome(hiddenNames, 4)} changed (not shown)`;
   return { lines, hiddenRemark };
@@ -103,24 +115,25 @@ export function publishLines(
 function collapseHiddenValues(
   changed: readonly ChangedLine[],
   sides: Both<FileSide>,
-  shows: Both<ValueTest>,
+  mayShowValue: Both<ValueTest>,
 ): readonly ChangedLine[] {
-  const seen = new Set<Segment>();
+  const hiddenValues = new Set<Segment>();
   return changed.filter(({ key, index }) => {
-    const [piece, next] = itemAt(sides[key].lines, index).pieces;
-    if (piece?.segment.kind !== 'value' || next !== undefined) return true;
-    return shows[key](piece.segment, piece) || addIfNew(seen, piece.segment);
+    const [piece, secondPiece] = itemAt(sides[key].lines, index).pieces;
+    if (piece?.segment.kind !== 'value' || secondPiece !== undefined) return true;
+    // `addIfNew` is true only for the first line of a value.
+    return mayShowValue[key](piece.segment, piece) || addIfNew(hiddenValues, piece.segment);
   });
 }
 
 /**
  * Gives the lines of one hunk their signs. Two lines that look the same, because they differ only in a hidden value,
- * become one with `~`, and `noteHidden` is called for both. `joined` has the texts of the earlier such lines, which
- * are not repeated.
+ * become one with `~`, and `noteHidden` is called for both. `joinedTexts` collects these lines across hunks, so that
+ * each is printed once.
  */
 function joinAlike(
   lines: readonly ShownLine[],
-  joined: Set<string>,
+  joinedTexts: Set<string>,
   maxWhole: number,
   noteHidden: (line: ShownLine) => void,
 ): readonly ChangeLine[] {
@@ -129,19 +142,20 @@ function joinAlike(
   );
   return lines.flatMap((line): ChangeLine | [] => {
     const { key, text, hidden } = line;
-    const others = texts[otherOf(key)];
+    const otherSideTexts = texts[otherOf(key)];
     // A hidden value with several lines gets a `~` too, since one line of code stands for all of them.
-    if (others.includes(text) || hidden.some((value) => value.text.trim().includes('\n'))) {
+    if (otherSideTexts.includes(text) || hidden.some((value) => value.text.trim().includes('\n'))) {
       noteHidden(line);
-      return addIfNew(joined, text) ? { sign: '~', text: escapeLine(text) } : [];
+      return addIfNew(joinedTexts, text) ? { sign: '~', text: escapeLine(text) } : [];
     }
-    // A long line is cut where it differs from its counterpart: the line with the same start, or in the same position.
+    // A long line is cut where it differs from its counterpart. That is the line in the same position, unless the sides
+    // have different numbers of lines and one starts in the same way.
     const start = text.slice(0, maxWhole / 2);
     const similar =
-      others.length === texts[key].length
+      otherSideTexts.length === texts[key].length
         ? undefined
-        : others.find((other) => other.startsWith(start));
-    const counterpart = similar ?? others[texts[key].indexOf(text)];
+        : otherSideTexts.find((other) => other.startsWith(start));
+    const counterpart = similar ?? otherSideTexts[texts[key].indexOf(text)];
     const sign = key === 'old' ? '-' : '+';
     return counterpart === undefined || text.length <= maxWhole
       ? { sign, text: escapeLine(text) }

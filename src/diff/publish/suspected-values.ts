@@ -1,8 +1,9 @@
 /**
- * Finds the values in the variables of plays and roles that may be the plain text of a secret, so that the review
- * hides them. A side is *exposed* if it lacks encrypted text that the other side has. Any value that only the
- * exposed side has may then be that secret, as when `token: abc` leaves `defaults/main.yml` and a vault gains a
- * line. `hide-plain-text.ts` applies the same rule to the variables of the inventory.
+ * Finds the values in the variables of plays and roles that may be the plain text of a secret, so that the review hides
+ * them. If `token: abc` leaves `defaults/main.yml` while a vault is edited, `abc` may have moved into that vault.
+ *
+ * A side is *exposed* if it lacks encrypted text that the other side has, like the old side in this example. Any value
+ * that only the exposed side has is then suspected. `hide-plain-text.ts` applies the same rule to the inventory.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -29,33 +30,35 @@ interface Leaf extends PlacedSecret {
   readonly kind: 'encrypted' | 'variable' | 'other';
 }
 
-/** `exposed` are the sides that are known to be exposed by the variables of the inventory. */
+/** `exposedByInventory` are the sides that the comparison of the inventories has already found to be exposed. */
 export function findSuspectedValues(
   sides: Both<PlaySide>,
   files: readonly EditedFile[],
-  exposed: readonly SideKey[],
+  exposedByInventory: readonly SideKey[],
 ): readonly ReplacedText[] {
-  const read = (isOfInventory: boolean): Both<readonly Leaf[]> =>
+  const readFiles = (isOfInventory: boolean): Both<readonly Leaf[]> =>
     mapBoth(sides, (side, key) =>
       files
         .filter(({ paths }) => side.inventory.varsFiles.has(paths[key]) === isOfInventory)
         .flatMap(({ kind, paths }) => readLeaves(side, paths[key], kind)),
     );
-  // `ofPlays` has the leaves of the edited files of plays and roles. `readAll` adds those of the inventory's variables
-  // files.
-  const ofPlays = read(false);
-  const readAll = once(() => mapBoth(read(true), (leaves, key) => [...leaves, ...ofPlays[key]]));
+  // `playLeaves` come from the edited files of plays and roles. `readAllLeaves` adds those of the inventory's files.
+  const playLeaves = readFiles(false);
+  const readAllLeaves = once(() =>
+    mapBoth(readFiles(true), (leaves, key) => [...leaves, ...playLeaves[key]]),
+  );
   return sideKeys.flatMap((side) => {
     // The second test rules out a secret that has only moved between a role and the inventory.
-    const isExposedByPlays = lacksEncrypted(ofPlays, side) && lacksEncrypted(readAll(), side);
-    const leaves = isExposedByPlays ? readAll()[side] : ofPlays[side];
+    const isExposedByPlays =
+      lacksEncrypted(playLeaves, side) && lacksEncrypted(readAllLeaves(), side);
+    const leaves = isExposedByPlays ? readAllLeaves()[side] : playLeaves[side];
     // On a side that is not exposed, only the values that a reference to a secret replaces are suspected.
     const suspects =
-      isExposedByPlays || exposed.includes(side)
+      isExposedByPlays || exposedByInventory.includes(side)
         ? leaves
-        : keepReplacedByReference(leaves, ofPlays[otherOf(side)], sides[otherOf(side)]);
+        : keepReplacedByReference(leaves, playLeaves[otherOf(side)], sides[otherOf(side)]);
     if (suspects.length === 0) return [];
-    return suspectTexts(listUnsharedValues(suspects, readAll()[otherOf(side)]), side);
+    return suspectTexts(listUnsharedValues(suspects, readAllLeaves()[otherOf(side)]), side);
   });
 }
 
@@ -66,24 +69,30 @@ export function findSuspectedValues(
 function lacksEncrypted(leaves: Both<readonly Leaf[]>, side: SideKey): boolean {
   const encrypted = mapBoth(leaves, (all) => all.filter(({ kind }) => kind === 'encrypted'));
   const vaults = mapBoth(encrypted, (all) => all.filter(({ path }) => path === ''));
+  // `hasOwn` is true if a secret of its first list has no counterpart, by path or by text, in the second.
   return (
     hasOwn(encrypted[otherOf(side)], encrypted[side]) || (side === 'old' && editsVault(vaults))
   );
 }
 
 /**
- * The values of the variables that `others` lack. It leaves out templates, and the ordinary edits, which replace
+ * The values of variables that the other side lacks. Templates are left out, and so are ordinary edits, which replace
  * one literal with another.
  */
-function listUnsharedValues(leaves: readonly Leaf[], others: readonly Leaf[]): readonly string[] {
-  const kept = new Set(others.map(({ identity }) => identity));
-  const byPath = groupedBy(others, ({ path }) => path);
+function listUnsharedValues(
+  leaves: readonly Leaf[],
+  otherSide: readonly Leaf[],
+): readonly string[] {
+  const sharedTexts = new Set(otherSide.map(({ identity }) => identity));
+  const byPath = groupedBy(otherSide, ({ path }) => path);
   const isPlainEdit = ({ path }: Leaf): boolean =>
     byPath
       .get(path)
       ?.every(({ kind, identity }) => kind === 'variable' && !holdsTemplate(identity)) === true;
   return leaves
-    .filter((leaf) => leaf.kind === 'variable' && !kept.has(leaf.identity) && !isPlainEdit(leaf))
+    .filter(
+      (leaf) => leaf.kind === 'variable' && !sharedTexts.has(leaf.identity) && !isPlainEdit(leaf),
+    )
     .map(({ identity }) => identity)
     .filter((text) => !holdsTemplate(text));
 }
@@ -111,6 +120,7 @@ function listLeaves(node: Node, path: string, isVariable: boolean): readonly Lea
 
 /** Whether the value of `key` is or holds variables: below `vars` and `set_fact`, and as the parameter of a role. */
 function holdsVariables(path: string, key: string): boolean {
+  // In an entry of `roles` or `dependencies`, such as `{role: web, port: 80}`, any key but these four is a parameter.
   const isParameter =
     /\n(?:roles|dependencies)$/.test(path) && !/^(?:role|name|tags|when)$/.test(key);
   return isParameter || /^vars$|\bset_fact$/.test(key);
@@ -119,15 +129,15 @@ function holdsVariables(path: string, key: string): boolean {
 /** Keeps the leaves in whose place the other side refers to a secret, as `{{ vault_token }}` does. */
 function keepReplacedByReference(
   leaves: readonly Leaf[],
-  others: readonly Leaf[],
+  otherSide: readonly Leaf[],
   { inventory }: PlaySide,
 ): readonly Leaf[] {
   const templates = groupedBy(
-    others.filter(({ identity }) => holdsTemplate(identity)),
+    otherSide.filter(({ identity }) => holdsTemplate(identity)),
     ({ path }) => path,
   );
   // The names of the inventory's variables that hold an encrypted value. The name is the first key of a path.
-  const encrypted = once(
+  const encryptedNames = once(
     () =>
       new Set(
         [...inventory.varsFiles.values()]
@@ -135,7 +145,8 @@ function keepReplacedByReference(
           .flatMap(({ kind, path }) => (kind === 'encrypted' ? path.split('\n')[1] : [])),
       ),
   );
-  const isSecret = (name: string): boolean => name.startsWith('vault_') || encrypted().has(name);
+  const isSecret = (name: string): boolean =>
+    name.startsWith('vault_') || encryptedNames().has(name);
   return leaves.filter(
     ({ path, identity }) =>
       !holdsTemplate(identity) &&

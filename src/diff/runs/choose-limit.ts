@@ -1,7 +1,8 @@
 /**
- * Chooses the `--limit` for a suggested `ansible-playbook` command. A limit must not change what the run does on the
- * affected hosts. A *trap* is a task through which it could, such as one that reads the facts of a host outside the
- * limit; the command then gets no limit. A *stop* is a task or another place of the playbook.
+ * Chooses the `--limit` for a suggested `ansible-playbook` command, such as `web1,web2` if a change affects only these.
+ *
+ * A limit must not change what the run does on the affected hosts. A task through which it could is a *trap*, such as
+ * one that reads `hostvars.db1.ansible_facts` while `db1` is outside the limit. The command then gets no limit.
  */
 import type { Trap } from '../model/runs.js';
 import { delegatesFacts } from '../../analysis/catalog/outcomes.js';
@@ -29,7 +30,7 @@ interface Limit {
   readonly trap?: Trap;
 }
 
-/** `affected` is in the order of the inventory. */
+/** `stops` are the tasks and other places of the playbook. The `affected` hosts are in the order of the inventory. */
 export function chooseLimit(
   calls: ComparedCalls,
   stops: readonly Stop[],
@@ -37,29 +38,34 @@ export function chooseLimit(
 ): Limit {
   const side = calls.sides.new;
   const inventory = readInventory(side);
-  const listed = affected.filter((host) => inventory.hosts.has(host));
-  if (!areHostsKnown(side) || listed.length === 0 || affected.includes(otherHost)) return {};
-  const group = listed.length > maxListed ? findGroup(inventory, listed) : undefined;
-  const names = group ? [group] : listed;
-  const hosts = new Set(group ? inventory.membersOf(group) : listed);
-  // The stop of kind `components` stands for the services, which may be on any host.
-  const ofPlays = stops.filter(({ kind }) => kind !== 'components');
-  const runs = listPlayRuns(ofPlays);
+  const affectedInInventory = affected.filter((host) => inventory.hosts.has(host));
+  // A limit needs real names. `otherHost` is the placeholder for the hosts that the inventory lacks.
+  if (!areHostsKnown(side) || affectedInInventory.length === 0 || affected.includes(otherHost))
+    return {};
+  const group =
+    affectedInInventory.length > maxListed ? findGroup(inventory, affectedInInventory) : undefined;
+  const limitNames = group ? [group] : affectedInInventory;
+  const limitHosts = new Set(group ? inventory.membersOf(group) : affectedInInventory);
+  // The stop of kind `components` applies the services of a typed inventory, which may be on any host.
+  const stopsOfPlays = stops.filter(({ kind }) => kind !== 'components');
+  const runs = listPlayRuns(stopsOfPlays);
   // A play on `localhost` may prepare values and files for later plays. If one comes before the last affected play, the
   // limit must have `localhost` too.
   const lastAffected = affected.includes('localhost')
     ? runs.length
-    : runs.findLastIndex((run) => runsOnAny(run, hosts));
+    : runs.findLastIndex((run) => runsOnAny(run, limitHosts));
   const needsLocalhost = runs.some((run, index) => index < lastAffected && isLocal(run));
-  if (needsLocalhost && addIfNew(hosts, 'localhost')) names.push('localhost');
+  if (needsLocalhost && addIfNew(limitHosts, 'localhost')) limitNames.push('localhost');
   // The hosts of a run without a limit. If the playbook applies services, these are all hosts.
-  const withoutLimit = ofPlays.length < stops.length ? inventory.hosts : hostsOfRuns(runs);
-  const savesNothing = [...withoutLimit].every((host) => hosts.has(host));
-  if (savesNothing || !names.every((name) => plainName.test(name))) return {};
-  const keptRuns = new Set(runs.filter((run) => runsOnAny(run, hosts)));
-  const kept = stops.filter(({ kind, step }) => kind === 'components' || keptRuns.has(step.run));
-  const trap = findTrap(calls, stops, kept);
-  return trap ? { trap } : { limit: names.join() };
+  const hostsOfFullRun = stopsOfPlays.length < stops.length ? inventory.hosts : hostsOfRuns(runs);
+  const savesNothing = [...hostsOfFullRun].every((host) => limitHosts.has(host));
+  if (savesNothing || !limitNames.every((name) => plainName.test(name))) return {};
+  const keptRuns = new Set(runs.filter((run) => runsOnAny(run, limitHosts)));
+  const keptStops = stops.filter(
+    ({ kind, step }) => kind === 'components' || keptRuns.has(step.run),
+  );
+  const trap = findTrap(calls, stops, keptStops);
+  return trap ? { trap } : { limit: limitNames.join() };
 }
 
 function isLocal(run: PlayRun): boolean {
@@ -80,24 +86,24 @@ function findGroup(inventory: ReturnType<typeof readInventory>, hosts: readonly 
 }
 
 /**
- * Finds why the hosts in a limit could get something else than in a full run. `kept` are the stops of the plays that
- * they run.
+ * Finds why the hosts in a limit could get something else than in a full run. `keptStops` are the stops of the plays
+ * that these hosts run.
  */
 function findTrap(
   calls: ComparedCalls,
-  all: readonly Stop[],
-  kept: readonly Stop[],
+  allStops: readonly Stop[],
+  keptStops: readonly Stop[],
 ): Trap | undefined {
   const isRemote = ({ step }: Stop): boolean => !isLocal(step.run);
-  const remote = kept.filter(isRemote);
-  const setNames = listSetNames(all.filter(isRemote));
+  const remoteStops = keptStops.filter(isRemote);
+  const setNames = listSetNames(allStops.filter(isRemote));
   // The groups and hosts that `group_by` and `add_host` create. One that `isOpen` has a wholly computed name.
-  const created = listPlayRuns(all)
+  const created = listPlayRuns(allStops)
     .flatMap(({ joins }) => joins)
     .flatMap(({ written }) => written);
   /**
-   * A *word* is what a task may read, such as a variable or `group web`. This says whether it is a group that
-   * `group_by` may fill, which it does only with the hosts in the limit.
+   * `findReader` finds the first task that reads a given *word*, such as a variable or `group web`. This says whether a
+   * word is a group that `group_by` may fill, which it does only with the hosts in the limit.
    */
   const isFilledGroup = (word: string): boolean =>
     word.startsWith(groupWord('')) &&
@@ -107,29 +113,32 @@ function findTrap(
     );
   const givesToOthers = ({ step }: Stop): boolean =>
     step.task?.action === 'add_host' || delegatesFacts(step);
+  // Matches `meta: end_play`, `meta: end_batch`, and a template that may give either.
   const mayEndPlay = ({ step: { task } }: Stop): boolean =>
     task?.action === 'meta' && /end_(?:play|batch)|\{/.test(task.operand ?? '');
   const trapAt = (kind: Trap['kind'], stop: Stop | undefined): Trap | undefined =>
     stop && { kind, place: lineOf(stop.step.node) };
   // A role or file that was not read may hold any trap. An encrypted file does not count.
-  const gap = kept.find(({ missed }) => missed && missed.gap.kind !== 'encrypted')?.missed?.gap;
-  // The traps, in order: a task adds hosts or gives them facts; it fetches a file; it ends the play for all hosts; it
-  // reads the hosts of the play; it reads the limit or a filled group; it reads a fact or a result of another host.
+  const unread = keptStops.find(({ missed }) => missed && missed.gap.kind !== 'encrypted')?.missed
+    ?.gap;
   return (
-    trapAt('adds', all.find(givesToOthers)) ??
-    trapAt('fetches', all.find(fetchesFile)) ??
-    trapAt('ends', remote.find(mayEndPlay)) ??
-    trapAt('counts', findReader(calls, remote, { anywhere: (word) => word === playHosts })) ??
+    trapAt('adds', allStops.find(givesToOthers)) ??
+    trapAt('fetches', allStops.find(fetchesFile)) ??
+    trapAt('ends', remoteStops.find(mayEndPlay)) ??
+    // A task reads which hosts the play has.
+    trapAt('counts', findReader(calls, remoteStops, { anywhere: (word) => word === playHosts })) ??
+    // A task reads the limit itself, or a group whose members depend on it.
     trapAt(
       'selects',
-      findReader(calls, kept, {
+      findReader(calls, keptStops, {
         anywhere: (word) => word === 'ansible_limit' || isFilledGroup(word),
       }),
     ) ??
+    // A task reads a fact or a result of another host.
     trapAt(
       'reads',
-      findReader(calls, kept, { ofOthers: (name) => isFact(name) || setNames.has(name) }),
+      findReader(calls, keptStops, { ofOthers: (name) => isFact(name) || setNames.has(name) }),
     ) ??
-    (gap && { kind: 'unread', place: gap.name })
+    (unread && { kind: 'unread', place: unread.name })
   );
 }

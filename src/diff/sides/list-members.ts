@@ -1,8 +1,9 @@
 /**
- * Lists the inventories on one side of a `diff` of several. The operands are files, or folders that `--recursive`
- * searches. Each result is a `Member`: a typed inventory, or the ordinary sources of one environment.
+ * Lists the inventories on one side of a `diff` that compares several. `diff --recursive inventories/` may find
+ * `inventories/staging` and `inventories/production`, for example.
  *
- * An `environment` is the list of sources that Ansible merges for a run. A *snapshot* has the files of one side.
+ * Each result is a `Member`: a typed inventory (this tool's own `inventory.yaml`), or an *environment*, which is the
+ * list of ordinary sources that Ansible merges for one run. A `Snapshot` has the files of one side.
  */
 import { dirname, join } from 'node:path';
 import type { Environment } from '../../ansible/environments/environment.js';
@@ -48,7 +49,7 @@ export function listMembers(
   const { files } = analysis;
   const { system } = files;
   let failure: GitFailure | undefined;
-  // The search prints no errors. Only that of a folder with several typed inventories is kept.
+  // The search prints no errors. The only error that is kept is that a folder has several typed inventories.
   const locate = locateQuietly(system, (notFound) => {
     if (notFound.cause === 'ambiguous') failure = describeAmbiguity(system, notFound.folder);
   });
@@ -61,21 +62,22 @@ export function listMembers(
     system.kindOf(folder) === 'folder';
   const assumed = (isEmptyFolder ? search.assume?.(files, folder) : undefined) ?? [];
   // A configured folder that only holds the folders of environments becomes one member for each.
-  const existing = expanded.value.flatMap((member) =>
+  const discovered = expanded.value.flatMap((member) =>
     splitFolder(files, member, search.changed ?? []),
   );
   const listed = [
-    ...existing,
+    ...discovered,
     ...assumed.map((environment) => ordinaryMember(system, environment)),
   ];
-  const all = [...listed, ...listNested(files, search, listed)];
-  const members = firstOfEach(all, ({ name }) => name);
+  const withNested = [...listed, ...listNested(files, search, listed)];
+  const members = firstOfEach(withNested, ({ name }) => name);
   return { members, isComplete: expanded.diagnostics.length === 0 || assumed.length > 0, failure };
 }
 
 /**
- * Lists the inventories for the nested projects that have none of their own. Such a project borrows those of the
- * project around it. If it cannot, it gets a source that does not exist, so that made-up hosts stand in.
+ * Lists the inventories for the nested projects that have none of their own. Such a project borrows the inventories of
+ * the project around it. If it cannot, it gets a source that does not exist (`noInventory`), so that it is compared
+ * with made-up hosts.
  */
 function listNested(
   files: Files,
@@ -86,6 +88,7 @@ function listNested(
   const folders = operands.filter((path) => files.system.kindOf(path) === 'folder');
   const nested = folders.flatMap((root) => listNestedProjects(files, root, listed));
   return nested.flatMap(({ config, members }): readonly Member[] => {
+    // These `members` are the borrowed inventories.
     if (members.length > 0) return members;
     // `borrower` is the folder of the nested project.
     const borrower = dirname(config);
@@ -97,8 +100,8 @@ function listNested(
 }
 
 /**
- * Like `listMembers`, but a value of `-i` that Git ignores, which no snapshot has, is looked up on this machine. It
- * counts as one inventory there, and is not searched.
+ * Like `listMembers`, but also finds the values of `-i` that Git ignores. No snapshot has such a path, so it is looked
+ * up on this machine. It counts as one inventory, and is not searched for more.
  */
 export function listWithIgnored(
   machine: Machine,

@@ -1,10 +1,13 @@
 /**
- * Handles the *private* sources of an inventory: those that Git ignores, and the *foreign* ones, which lie outside the
- * repository or in a clone within it. No revision has such a source. So either both sides read it from this machine, or
- * it is withheld from both, as it is for a review that will be published.
+ * Handles the *private* sources of an inventory, which no Git revision has. A source is private if Git ignores it, or
+ * if it is *foreign*, that is, outside the repository or in a clone within it. Either both sides of the diff read such
+ * a source from this machine, or it is withheld from both, as for a review that will be published.
  *
- * What Git tracks beside it still comes from each revision. With an ignored `prod/hosts`, an edit of the tracked
- * `prod/group_vars/web.yml` therefore shows.
+ * What Git tracks beside the source still comes from each revision. With an ignored `prod/hosts`, an edit of the
+ * tracked `prod/group_vars/web.yml` therefore shows.
+ *
+ * A `SideOrigin` says where one side is read from, and its `environment` is the list of its inventory sources. A
+ * `System` is a view of files, such as the disk or a revision.
  */
 import { dirname, isAbsolute, join, sep } from 'node:path';
 import { createAnalysis } from '../../analysis/analysis.js';
@@ -49,39 +52,42 @@ export function withPrivateSources<Sides extends Origins>(
     return undefined;
   const scope = { disk: files.system, root: repository.root, isIgnored, isForeign };
   // The inventory of this machine, with its links resolved, so that its paths are those that Git knows.
-  const onDisk =
+  const diskEnvironment =
     environment &&
     mapSources(throughProgramLink(files.system, environment), (path) =>
       followFolders(files.system, path),
     );
   const listPrivate = (candidate: Environment | undefined): readonly string[] =>
     candidate?.sources.flatMap((source) => listPrivatePaths(scope, origins, source, areRead)) ?? [];
-  const ofSides = [origins.new.environment, origins.old.environment];
-  const privateOnSides = ofSides.flatMap(listPrivate);
+  const sideEnvironments = [origins.new.environment, origins.old.environment];
+  const privateOnSides = sideEnvironments.flatMap(listPrivate);
   // If the sides have an inventory of their own, and none of its sources is private, they stay as they are. An ignored
   // source that only this machine adds to it is not read.
   if (privateOnSides.length === 0 && !isAbsent(origins)) return undefined;
-  const privateOnDisk = listPrivate(onDisk);
+  const privateOnDisk = listPrivate(diskEnvironment);
   const paths = [...new Set([...privateOnDisk, ...privateOnSides])];
   if (paths.length === 0) return undefined;
   const isPrivate = (path: string): boolean => paths.some((source) => isWithin(source, path));
-  const typed = [onDisk, ...ofSides].flatMap((each) => each?.typed ?? []);
-  const parts = listParts(files, paths, [...new Set(typed)]);
+  // The inventories in this tool's own format, which may read further files.
+  const typedInventories = [diskEnvironment, ...sideEnvironments].flatMap(
+    (each) => each?.typed ?? [],
+  );
+  const parts = listParts(files, paths, [...new Set(typedInventories)]);
   const sides = mapBoth(origins, (origin): SideOrigin => {
     // A side without a `tree` reads the whole disk.
     const original = origin.tree ?? { system: files.system, withUntracked: files.system };
-    const alter = areRead ? addPrivate : withhold;
-    const tree = { ...original, system: alter(original.system, scope, parts) };
+    const changeView = areRead ? addPrivate : withhold;
+    const tree = { ...original, system: changeView(original.system, scope, parts) };
     // Each side follows its own `ansible.cfg`, unless the inventory of this machine is private too.
-    const used = privateOnDisk.length > 0 ? onDisk : origin.environment;
+    const usedEnvironment = privateOnDisk.length > 0 ? diskEnvironment : origin.environment;
     return {
       ...origin,
       tree,
       analysis: createAnalysis(machine.system, files.atRevision(tree)),
-      environment: used && {
-        ...used,
+      environment: usedEnvironment && {
+        ...usedEnvironment,
         // A typed inventory that is withheld must not be opened.
-        typed: used.typed.filter((path) => areRead || !isPrivate(path)),
+        typed: usedEnvironment.typed.filter((path) => areRead || !isPrivate(path)),
       },
       privateSources: { paths, areRead },
     };
@@ -183,6 +189,7 @@ function addPrivate(
   const isPart = (path: string): boolean => paths.some((part) => isWithin(part, path));
   const holdsPart = (path: string): boolean => paths.some((part) => isWithin(path, part));
   const isKeptOut = (path: string): boolean => isIgnored(path) || isForeign(path);
+  // Whether a path, the target of its link or an entry directly inside it is kept out of Git.
   const hasPrivate = (path: string): boolean =>
     [path, disk.realPath(path)].some(isKeptOut) ||
     (disk.listFolder(path) ?? []).some((name) => isKeptOut(path + sep + name));
@@ -203,8 +210,8 @@ function addPrivate(
 }
 
 /**
- * Returns the files of a side without the foreign parts, and without the rest of their folders unless the repository is
- * in there too. Ignored parts need no hiding, because no side has them. The folders themselves stay, so that the
+ * Returns the files of a side without the foreign parts. A foreign folder of a source is emptied, unless the repository
+ * lies inside it. Ignored parts need no hiding, because no side has them. The folders themselves stay, so that the
  * `group_vars` of another folder are not taken for theirs.
  */
 function withhold(

@@ -1,6 +1,8 @@
 /**
- * Tells the paths among the operands of `diff` from the Git revisions. What they are decides the kind of comparison:
- * `diff a/ b/` has two folders as its sides, and `diff main...HEAD a/ b/` compares two inventories between revisions.
+ * Sorts the operands of `diff` into paths and Git revisions, and so decides the kind of comparison:
+ *
+ *     diff a/ b/                  the two folders are the old and the new side (`areSides`)
+ *     diff main...HEAD a/ b/      two inventories are each compared between the revisions (`areSeveral`)
  */
 import { resolve } from 'node:path';
 import { findRepository, resolveRevision } from '../../base/git/repository.js';
@@ -10,20 +12,28 @@ import { isExistingPath } from './operands.js';
 
 export async function sortOperands(
   system: System,
-  { operands, files, recursive, git }: PairOptions,
+  { operands, files: inventoryFlags, recursive, git: prefersRevisions }: PairOptions,
 ): Promise<SortedOperands> {
   const paths: string[] = [];
   const revisions: string[] = [];
-  for (const word of operands) ((await isPath(system, word, git)) ? paths : revisions).push(word);
-  const areSides = paths.length === 2 && operands.length + files.length === 2 && !git;
-  // A range such as `main...HEAD` counts as two operands, so a path next to it selects an inventory.
+  for (const word of operands)
+    if (await isPath(system, word, prefersRevisions)) paths.push(word);
+    else revisions.push(word);
+  // Two paths are the sides if nothing else is given: no revision, no `-i` and no `--git`.
+  const areSides =
+    paths.length === 2 && operands.length + inventoryFlags.length === 2 && !prefersRevisions;
+  // Matches a range such as `main...HEAD`, but not `main:../hosts`. A range names both sides, and so counts as two
+  // operands.
   const ranges = revisions.filter((revision) => /^[^:]*\.\./.test(revision));
   const namesSeveral =
-    new Set([...paths, ...files]).size > 1 || operands.length + ranges.length > 2;
+    new Set([...paths, ...inventoryFlags]).size > 1 || operands.length + ranges.length > 2;
   return { paths, revisions, areSides, areSeveral: recursive || (namesSeveral && !areSides) };
 }
 
-/** Whether an operand is a path. One that does not exist is a path if it starts with `/`, `./` or `../`. */
+/**
+ * Whether an operand is a path. An operand that does not exist is a path if it starts with `/`, `./` or `../`. With
+ * `--git` (`prefersRevisions`), an operand that is both a path and a revision is the revision.
+ */
 async function isPath(system: System, word: string, prefersRevisions: boolean): Promise<boolean> {
   if (!isExistingPath(system, word)) return /^\.{0,2}\//.test(word);
   if (!prefersRevisions) return true;

@@ -1,6 +1,9 @@
 /**
- * What the files of this folder share while they compare one playbook. Its two sides are lined up in *rows*, each of
- * which has one task or other place. A *cause* is a changed variable, group, file or task.
+ * The state that the files of this folder share while they compare one playbook.
+ *
+ * The old and new tasks are lined up in `rows`, like the lines of a diff. `byRow` has the *causes* of each row: the
+ * changed variables, groups, files or tasks that may make it differ. If `port` changes for `web1`, a task that reads
+ * `{{ port }}` has that cause, and is evaluated for `web1` only. `Causes` is a bit mask, so `|` joins two sets.
  */
 import type { AlignedPlaybook, CatalogDiff, Difference, MayEvaluate } from './differences.js';
 import type { Both } from '../model/both.js';
@@ -12,17 +15,24 @@ import type { OldCalls } from './pair/old-calls.js';
 import type { Reach } from './reach/reach.js';
 
 export interface PlaybookComparison extends AlignedPlaybook, Reach {
+  /** The changed variables, groups and files. */
   readonly edits: Edits;
   /** The result for all playbooks, to which this one is added. */
   readonly result: CatalogDiff;
-  /** False to evaluate the rows that no cause reaches too. */
+  /** True if the rows without a cause are not evaluated. Only tests turn it off. */
   readonly skips: boolean;
-  /** The pairs whose calls are in different rows, because their task is edited or has moved. Grows with each host. */
+  /**
+   * The old and new calls of a module that belong together but are in different rows, because their task is edited or
+   * has moved. The list grows with each compared host.
+   */
   readonly displaced: (Both<PlacedCall> & { readonly host: string })[];
-  /** The causes of each row if the lookups that only Ansible can run read nothing. */
+  /** The causes of each row, assuming that the lookups which only Ansible can run read no variable. */
   readonly reachWithoutLookups: () => Reach;
+  /** The changed files of variables that a side cannot read, such as vaults. */
   readonly hiddenFiles: HiddenFiles;
+  /** Looks up what hosts did on the old side. */
   readonly oldCalls: OldCalls;
+  /** Gives false once the limit on the work is reached. */
   readonly mayEvaluate: MayEvaluate;
 }
 
@@ -31,7 +41,10 @@ export function causesAt({ byRow, edits }: PlaybookComparison, row: number, host
   return commonOf(byRow[row] ?? noCauses, edits.origins.ofHost(host));
 }
 
-/** The part of a difference that every pair of calls has. */
+/**
+ * Starts the record of a difference between an old and a new call on a host. The caller adds what is special about it,
+ * such as a move.
+ */
 export function toDifference(
   playbook: PlaybookComparison,
   host: string,

@@ -1,7 +1,9 @@
 /**
- * Lists the names that a change may leave undefined, so that only these are searched in the project. It may
- * find too many. A name gets a new read if an edited file or a newly reached one reads it. It loses a
- * definition if an edited file no longer sets it, or if a playbook no longer reaches the file that does.
+ * Lists the variables that a change may leave undefined, so that only these are searched in the project. It may find
+ * too many. A variable is listed if it gains a read or loses a definition:
+ *
+ * - An edited file, or one that the playbooks newly reach, starts to read `{{ port }}`.
+ * - An edited file no longer sets `port`, or a playbook no longer reaches the file that sets it.
  */
 import { listReadsOfFile } from '../../analysis/names/reads.js';
 import { isEvaluated, isTemplate } from '../../analysis/names/scope.js';
@@ -27,16 +29,17 @@ export function listAffectedNames(
   edited: readonly ChangedFile[],
 ): ReadonlySet<string> {
   const inEdited = edited.flatMap((file) => {
-    const read = mapBoth(sides, (side, key) => listReadNames(side, file[key]));
-    const set = mapBoth(sides, (side, key) => listSetNames(side, file[key]));
+    const readNames = mapBoth(sides, (side, key) => listReadNames(side, file[key]));
+    const setNames = mapBoth(sides, (side, key) => listSetNames(side, file[key]));
+    const readBefore = [...readNames.old, ...listSeemingReads(sides.old, file.old)];
     // The names that the file reads only on the new side, and those that it sets only on the old side.
     return [
-      ...keepUnshared({ ...read, old: [...read.old, ...listSeemingReads(sides.old, file.old)] })
-        .new,
-      ...keepUnshared(mapBoth(set, ({ keys }) => keys)).old,
-      ...keepUnshared(mapBoth(set, ({ defined }) => defined)).old,
+      ...keepUnshared({ old: readBefore, new: readNames.new }).new,
+      ...keepUnshared(mapBoth(setNames, ({ keys }) => keys)).old,
+      ...keepUnshared(mapBoth(setNames, ({ defined }) => defined)).old,
     ];
   });
+  // An edited playbook or file of tasks may start or stop to use files that are not edited themselves.
   const mayUseOtherFiles = edited.some((file) =>
     sideKeys.some((key) => {
       const kind = findUse(sides[key].plays(), file[key])?.kind;
@@ -66,8 +69,8 @@ function listSeemingReads(side: PlaySide, path: string): readonly string[] {
 }
 
 /**
- * Undefined unless Ansible evaluates the templates in a file. `root` is set if it is valid YAML, and no template as a
- * whole.
+ * Reads a file if Ansible evaluates the templates in it. `root` is its parsed YAML, and is undefined for invalid YAML
+ * and for a template file such as `motd.j2`.
  */
 function readEvaluatedFile(
   side: PlaySide,
@@ -102,11 +105,13 @@ function listSetNames(
  */
 function listNamesOfOtherFiles(sides: Both<PlaySide>): readonly string[] {
   const filesByPlaybook = mapBoth(sides, listFilesOfPlaybooks);
-  const before = new Set([...filesByPlaybook.old.values()].flatMap((files) => [...files.keys()]));
+  const usedBefore = new Set(
+    [...filesByPlaybook.old.values()].flatMap((files) => [...files.keys()]),
+  );
   const gained = new Set<string>();
   const lost = new Set<string>();
   for (const [playbook, files] of filesByPlaybook.new) {
-    for (const [id, path] of files) if (!before.has(id)) gained.add(path);
+    for (const [id, path] of files) if (!usedBefore.has(id)) gained.add(path);
     for (const [id, path] of filesByPlaybook.old.get(playbook) ?? [])
       if (!files.has(id)) lost.add(path);
   }
@@ -117,8 +122,8 @@ function listNamesOfOtherFiles(sides: Both<PlaySide>): readonly string[] {
 }
 
 /**
- * Maps each playbook to the paths of the files that it uses. The keys of both maps are the names that both sides give a
- * file.
+ * Maps each playbook to the files that it uses. Both maps are keyed by `side.identify(path)`, which is the same for a
+ * file on both sides. The inner values are the paths on this side.
  */
 function listFilesOfPlaybooks(side: PlaySide): ReadonlyMap<string, ReadonlyMap<string, string>> {
   const project = side.project();

@@ -25,38 +25,42 @@ export function listProjectWarnings(
   const files = filesOfSides(sides);
   const edited = changed.all.filter((file) => differs(files, file));
   if (sides.new.project().plays.length === 0) return ofCalls;
-  const renamed = listRenamedTargets(sides);
-  if (edited.length === 0) return [...renamed, ...ofCalls];
+  const renamedHosts = listRenamedTargets(sides);
+  if (edited.length === 0) return [...renamedHosts, ...ofCalls];
+  // If the change edits something unreadable, such as a vault, a variable that seems lost may have moved there.
   const mayBeHidden = mayHideNames(sides, edited);
   const undefinedNames = mayBeHidden ? [] : listUndefinedNames(sides, edited);
-  const listed = new Set(undefinedNames.map(({ subject }) => subject));
+  const warnedNames = new Set(undefinedNames.map(({ subject }) => subject));
   return [
-    ...renamed,
+    ...renamedHosts,
     ...undefinedNames,
     ...listUncommittedRoles(sides),
-    // An undefined name gets one warning, and none if the change may have moved it to a place such as a vault.
+    // An undefined name gets one warning at most, and none if it may be hidden.
     ...ofCalls.filter(
       ({ code, subject }) =>
-        code !== 'lint/left-undefined' || !(mayBeHidden || listed.has(subject)),
+        code !== 'lint/left-undefined' || !(mayBeHidden || warnedNames.has(subject)),
     ),
   ];
 }
 
 /**
- * The hosts in the patterns of plays that the inventory has lost while it has gained another one. They were probably
- * renamed, and the play silently skips them.
+ * Warns of each host that the `hosts` of a play still names, although the inventory has lost it and gained another
+ * host. It was probably renamed, and the play now silently skips it.
  */
 function listRenamedTargets(sides: Both<PlaySide>): readonly GateWarning[] {
   if (!isInventoryRead(sides.new) || !areHostsKnown(sides.old)) return [];
   const { old, new: current } = mapBoth(sides, (side) => readInventory(side).hosts);
   if ([...current].every((name) => old.has(name))) return [];
   const { groups } = readInventory(sides.new);
-  return sides.new
-    .project()
-    .plays.flatMap(listPatternParts)
-    .flatMap(({ value, span }) =>
-      old.has(value) && !current.has(value) && !groups.has(value) && !controllerNames.has(value)
-        ? { code: 'lint/unmatched-name' as const, span, subject: value }
-        : [],
-    );
+  return (
+    sides.new
+      .project()
+      .plays.flatMap(listPatternParts)
+      // The name is still valid if it is now a group, or if it means the controller, as `localhost` does.
+      .flatMap(({ value, span }) =>
+        old.has(value) && !current.has(value) && !groups.has(value) && !controllerNames.has(value)
+          ? { code: 'lint/unmatched-name' as const, span, subject: value }
+          : [],
+      )
+  );
 }

@@ -25,10 +25,11 @@ export function describeWarnings(
   entries: Pick<Entries, 'files' | 'tasks'>,
   hiding: HidingRules,
 ): readonly DescribedWarning[] {
-  const named = gathered.warnings.map((warning) =>
+  // A warning about a file that a task writes gets the path of that file as its subject, with any secret in it hidden.
+  const withSubjects = gathered.warnings.map((warning) =>
     warning.write ? { ...warning, subject: publishPath(warning.write, hiding) } : warning,
   );
-  const distinct = keepDistinct(named, { ...gathered, ...entries });
+  const distinct = keepDistinct(withSubjects, { ...gathered, ...entries });
   return (gathered.hasPrivateSources ? distinct.map(createNameHider(sides.new)) : distinct)
     .map((warning) => withoutOfferedSlip(sides, describe(warning)))
     .sort(
@@ -44,6 +45,7 @@ export function describeWarnings(
 function createNameHider({ inventory }: PlaySide): (warning: GateWarning) => GateWarning {
   const names = new Set([
     ...inventory.listHosts(),
+    // The disabled hosts are private too.
     ...namesOf(inventory.loaded ? listLeftOut(inventory.loaded.inventory) : []),
     ...namesOf(inventory.listGroups()),
   ]);

@@ -1,6 +1,8 @@
 /**
- * Finds the edited tasks that no host runs, for example because their `when` is false everywhere. They have no calls to
- * compare, so the review lists them apart. A *step* is one place at which a play gets to a task.
+ * Finds the edited tasks that no host runs, for example because their `when` is false everywhere. There is nothing to
+ * compare for them, so the review lists them apart.
+ *
+ * A `Step` is one place at which a play gets to a task. A task of a role that two plays use has two steps on each side.
  */
 import { isAssumedSkipped } from '../../../analysis/catalog/assumed-undefined.js';
 import { isGuest, otherHost, type Step } from '../../../analysis/traces/steps.js';
@@ -17,7 +19,7 @@ export interface EditedStep {
   readonly step: Step;
   readonly key: SideKey;
   readonly hosts: readonly string[];
-  /** True if a host runs it, or if it is listed as one that a run can switch on. */
+  /** True if a host runs it, or if the review already lists it as a task that a variable of `-e` can switch on. */
   readonly runs: boolean;
 }
 
@@ -39,12 +41,14 @@ export function findSkippedTasks(
     identifyTask(sides[key], step),
   );
   const respelled = findRespelled(compared);
+  // Whether a host that seems to skip the task might run it after all.
   const mayRun = ({ step, key }: EditedStep, host: string): boolean => {
-    // `otherHost` is made up, and a respelled task has an edit that changes nothing, such as a new name.
+    // `otherHost` is only a placeholder for the hosts that the inventory lacks. The edit of a respelled task, such as a
+    // new name, changes nothing.
     if (host === otherHost || respelled.has(step)) return false;
     if (areHostsKnown(sides.new)) return isAssumedSkipped(compared.catalogs[key], step, host);
-    // An inventory that is not known can override any default, so the task may run on each host that its play names. A
-    // *guest* is a made-up host that no play names.
+    // An inventory that is not known can override any default, so the task may run on each host that its play names.
+    // `isGuest` rules out the made-up hosts that no play names.
     return !isGuest(step, host) && step.run.appliesTo(host) !== 'no';
   };
   return byTask
@@ -60,9 +64,11 @@ export function findSkippedTasks(
     }));
 }
 
+/** The steps of the edited tasks on both sides, each with the hosts that the edit reaches. */
 export const listEditedSteps = oncePerObject((compared: CatalogDiff): readonly EditedStep[] => {
   const { catalogs, differences } = compared;
-  const switched = new Set(
+  // A difference has `switches` if it shows only when a run sets one of these variables.
+  const switchable = new Set(
     differences.flatMap(({ switches, calls }) =>
       switches ? [calls.old?.step, calls.new?.step] : [],
     ),
@@ -73,7 +79,7 @@ export const listEditedSteps = oncePerObject((compared: CatalogDiff): readonly E
       key,
       hosts: [...byHost.keys()],
       runs:
-        switched.has(step) ||
+        switchable.has(step) ||
         [...byHost].some(([host, calls]) => isRunAt({ catalog: catalogs[key], step, host, calls })),
     })),
   );

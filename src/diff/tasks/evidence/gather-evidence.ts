@@ -1,8 +1,9 @@
 /**
  * Writes down what the comparison of tasks has done with each changed file: whether a play has loaded it, and whether
- * its tasks differ, are equal or were skipped. The *ledger* (`diff/ledger/`) must explain every edit of a change, and
- * learns the results only from this. `Evidence` describes each field. A *step* is a task, or the start of a play, role
- * or file.
+ * its tasks differ, are equal or were skipped. `diff/ledger/` must explain every edit of a change, and takes from this
+ * `Evidence` reasons such as "every host skips it". The type `Evidence` describes each field.
+ *
+ * A `Step` is a task, or the start of a play, role or file. The `stops` of a playbook list its steps on each side.
  */
 import { basename } from 'node:path';
 import { isAssumedSkipped } from '../../../analysis/catalog/assumed-undefined.js';
@@ -60,16 +61,16 @@ export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest):
     );
   // An *owner* is the group or host of some files in `group_vars` or `host_vars`. If it gets hosts only during a play,
   // as through `group_by`, its files count as loaded by that play. The others count as the inventory's.
-  const ofPlays = new Set(owners.filter((owner) => isOnlyOfPlays(sides.new, owner)));
+  const ownersOfPlays = new Set(owners.filter((owner) => isOnlyOfPlays(sides.new, owner)));
   const inventoryPaths = collectRealPaths((key) =>
-    owners.flatMap((owner) => (ofPlays.has(owner) ? [] : owner.paths[key])),
+    owners.flatMap((owner) => (ownersOfPlays.has(owner) ? [] : owner.paths[key])),
   );
   const kinds = findKinds(edits, inventoryPaths);
   const allSteps = mapBoth(sides, (_side, key) =>
     compared.playbooks.flatMap(({ stops }) => stops[key].map(({ step }) => step)),
   );
   // The findings for the tasks, blocks and plays of the changed files, by their place. `kinds` has only changed files.
-  const judged = mapBoth(sides, (side, key) => {
+  const stepEvidence = mapBoth(sides, (side, key) => {
     const realPathOf = oncePerObject(({ path }: Source) => realPathOn(side, path));
     const placeOf = ({ source, start }: Span): string => keyOfPlace(realPathOf(source), start);
     return {
@@ -79,30 +80,31 @@ export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest):
       lone: new Set(listLoneNodes(compared, key).map(placeOf)),
     };
   });
-  // The ledger need not explain the single edits of these files.
-  const wholeFiles = [
+  // The single edits in these files need no explanation.
+  const comparedAsWhole = [
     ...request.refused,
     ...edits.files.filter((file) => isOnlyEncryptedAgain(sides, file)),
   ];
-  const followed = followCauses(sides, edits, compared, request.diff.changes);
+  // What has become of the tasks that read each changed variable and file.
+  const readerEvidence = followCauses(sides, edits, compared, request.diff.changes);
   return {
-    ...followed,
-    variables: new Map([...followed.variables, ...findMissingRoleInputs(compared)]),
+    ...readerEvidence,
+    variables: new Map([...readerEvidence.variables, ...findMissingRoleInputs(compared)]),
     projects: mapBoth(sides, (side) => side.project()),
     areHostsKnown: areHostsKnown(sides.new),
     sources: collectRealPaths((key) =>
-      [...request.sources, ...wholeFiles.map(({ paths }) => paths)].map((file) => file[key]),
+      [...request.sources, ...comparedAsWhole.map(({ paths }) => paths)].map((file) => file[key]),
     ),
     kinds,
     loaded: collectRealPaths((key) => [
-      ...[...ofPlays].flatMap(({ paths }) => paths[key]),
+      ...[...ownersOfPlays].flatMap(({ paths }) => paths[key]),
       ...allSteps[key].flatMap((step) => [step.node.source.path, ...listLoadedBy(step)]),
     ]),
     listChoices: once(() => listChoices(sides.new)),
     nested: collectRealPaths((key) => allSteps[key].flatMap(listNestedFiles)),
     renamed: sides.new.renamedPlaybooks,
     gained: findGained(sides, compared),
-    steps: judged,
+    steps: stepEvidence,
     assumingRoles: findAssumingRoles(compared, edits),
     comparedKeywords: new Set(inheritedKeywords.filter((keyword) => keyword !== 'collections')),
     showsMove: compared.differences.some(({ hasMoved }) => hasMoved !== 'no'),
@@ -118,13 +120,14 @@ function findKinds({ files }: Edits, inventoryPaths: ReadonlySet<string>): Evide
   return kinds;
 }
 
-/** The files that `include_vars` loads under a `name`. That one variable then *holds* the whole file. */
+/** The files that `include_vars` loads under a `name`, so that one variable holds the whole file. */
 function listNestedFiles(step: Step): readonly string[] {
   return step.task?.action === 'include_vars' ? listLoadedPaths(step).holds : [];
 }
 
 /** Whether both sides could decrypt a file of variables, and it has the same values. */
 function isOnlyEncryptedAgain(sides: Both<PlaySide>, { kind, paths, hidden }: EditedFile): boolean {
+  // `hidden` is set if a side cannot read the file, and a path is empty on a side that lacks the file.
   if (kind !== 'variables' || hidden !== undefined || paths.old === '' || paths.new === '')
     return false;
   const { old, new: current } = mapBoth(paths, (path, key) => {
@@ -136,7 +139,7 @@ function isOnlyEncryptedAgain(sides: Both<PlaySide>, { kind, paths, hidden }: Ed
   return findChangedInMaps({ old: [old], new: [current] }).length === 0;
 }
 
-/** The tasks and plays whose calls only this side makes, and the variables that imports give those plays. */
+/** The tasks and plays that a host runs only on this side, and the `vars` that `import_playbook` gives those plays. */
 function listLoneNodes({ differences }: CatalogDiff, key: SideKey): readonly Span[] {
   const lone = listUnpaired(
     differences.map(({ calls }) => calls),
@@ -198,24 +201,25 @@ function findAssumingRoles(
   { playbooks, catalogs }: CatalogDiff,
   { files, plays }: Edits,
 ): Evidence['assumingRoles'] {
-  const roles = new Set(
+  const changedRoles = new Set(
     files.filter(({ kind }) => kind === 'tasks' || kind === 'variables').map(({ role }) => role),
   );
   const assuming = new Set<string | undefined>();
   for (const { stops, hosts, standIn } of playbooks)
-    // A play with a `standIn` has no real hosts, and is left out.
+    // `standIn` is set for a play without real hosts, which is left out.
     for (const { step } of standIn === undefined ? stops.new : []) {
       const { task, use, play, node } = step;
       const loadsFile = task !== undefined && (isInclude(task) || task.action === 'include_vars');
       // `plays` has the plays that use an edited file.
       if (!loadsFile || !plays.has(play)) continue;
       const text = textAt(node);
-      const targets = task.action.endsWith('_role')
-        ? [...roles].filter((role) => role !== undefined && text.includes(basename(role)))
-        : [use?.role.path].filter((role) => roles.has(role));
-      if (targets.every((role) => assuming.has(role))) continue;
+      // The changed roles to which this include may lead: those that it names, or else the role that it is in.
+      const targetRoles = task.action.endsWith('_role')
+        ? [...changedRoles].filter((role) => role !== undefined && text.includes(basename(role)))
+        : [use?.role.path].filter((role) => changedRoles.has(role));
+      if (targetRoles.every((role) => assuming.has(role))) continue;
       if (hosts.some((host) => host !== otherHost && isAssumedSkipped(catalogs.new, step, host)))
-        for (const role of targets) assuming.add(role);
+        for (const role of targetRoles) assuming.add(role);
     }
   return assuming;
 }

@@ -1,7 +1,9 @@
 /**
- * Sums up what the comparison has seen of one task on its hosts, if none of its calls differs. The result is a
- * *finding*, such as `skipped` or `equal`, by which the ledger later explains why an edit shows no effect. A *visit* is
- * one host at one task.
+ * Says why an edited task shows no difference: no host runs it (`skipped`), it does the same as before (`equal`), or it
+ * was not evaluated (`traced`). The review uses this `Finding` to explain an edit without an effect, as in "every host
+ * skips it".
+ *
+ * A `Step` is a task, or the start of a play, role or file. A `Call` is one use of a module on one host.
  */
 import { assumesUndefined, isAssumedSkipped } from '../../../analysis/catalog/assumed-undefined.js';
 import type { Catalog } from '../../../analysis/catalog/catalog.js';
@@ -23,10 +25,12 @@ export interface Visit {
 
 const noNames: ReadonlySet<string> = new Set();
 
+/** A finding that rests on no assumption about undefined variables. */
 export function findingOf(stage: Stage): Finding {
   return { stage, isSkipAssumed: false, assumedNames: noNames };
 }
 
+/** One visit for each host on which the step was evaluated, on the side `key`. */
 export function listVisits(
   { reached, catalogs, idleHandlers }: CatalogDiff,
   key: SideKey,
@@ -41,8 +45,8 @@ export function listVisits(
 }
 
 /**
- * Whether the host runs the task. One such as `set_fact` or an include runs without a call. The start of a role or file
- * is no task, so it does not count.
+ * Whether the host runs the task. A task that acts on the host (`isWork`) runs only if it has calls. Other tasks, such
+ * as `set_fact` or an include, run without any. The start of a role or file is no task, and does not count.
  */
 export function isRunAt({ catalog, step, host, calls }: Visit): boolean {
   return calls.length > 0 || (!isWork(step) && mayRunTask(catalog, step, host));
@@ -51,7 +55,10 @@ export function isRunAt({ catalog, step, host, calls }: Visit): boolean {
 /** Gives the finding for visits in which no call differs. An empty list means that the step was not evaluated. */
 export function judgeVisits(visits: readonly Visit[]): Finding {
   if (visits.length === 0) return findingOf('traced');
+  // `otherHost` is a placeholder for the hosts that the inventory lacks.
   const ofRealHosts = visits.filter(({ host }) => host !== otherHost);
+  // The calls that take a variable for undefined, although an unread vault or a missing role may set it. A call lists
+  // these variables in `unset`.
   const assumingCalls = new Set(
     ofRealHosts.flatMap(({ calls, host }) => calls.filter((call) => assumesUndefined(call, host))),
   );

@@ -1,12 +1,16 @@
 /**
- * Lines up the two sides of a playbook in *rows*, as a diff of texts does with lines. A *stop* is a place at which a
- * host may call something, such as a task. Two stops share a row if they have the same text in the same surroundings,
- * apart from the names of blocks and includes, and the variables that these give. An edited task thus has two rows:
+ * Lines up the tasks of the old and the new side of a playbook in *rows*, as a diff of texts does with lines. An edited
+ * task has two rows:
  *
  *     old                    new
  *     command: sync          command: sync
  *     command: start 80      -
  *     -                      command: start 81
+ *
+ * What is lined up are *stops*: the tasks, the starts of plays, roles and files, and other places at which a host may
+ * do something, such as a missing role. Each stop has a `step`, which is its place in the run. Two stops share a row if
+ * they have the same text inside the same blocks and includes. The names and variables of these blocks and includes may
+ * differ.
  */
 import { isTemplated } from '../../../analysis/jinja/name-pattern.js';
 import { keyOfValue } from '../../../analysis/playbooks/nodes.js';
@@ -58,9 +62,11 @@ export interface Alignment {
 export function createAligner(sides: Both<PlaySide>): (stops: Both<readonly Stop[]>) => Alignment {
   const { ofNode, withVariables, withoutVariables } = createStepKeys(sides);
   return (stops) => {
-    const resolve = createResolver(stops);
-    // Beside its step, a stop may have a role or file that was not read (`missed`). That of a handler may be overruled
-    // by another handler of its name (`isReplaced`), or be merged with a later use of its role (`counterpart`).
+    const keyOfNotified = createResolver(stops);
+    // A text that is equal for stops that may share a row. Beside the step and the handlers that it notifies, it has:
+    // - `missed`: the role or file that could not be read there, with the `entry` that names the role;
+    // - `isReplaced`: whether this is a handler that another one of the same name overrules;
+    // - `counterpart`: for a handler, the same step in the last use of its role.
     const keyOf = (
       { kind, step, missed, isReplaced, counterpart }: Stop,
       ofStep: StepKey,
@@ -73,17 +79,17 @@ export function createAligner(sides: Both<PlaySide>): (stops: Both<readonly Stop
         counterpart && ofStep(counterpart),
         missed?.gap.name,
         entry && ofNode(entry),
-        resolve(step, listNotified(step)),
+        keyOfNotified(step, listNotified(step)),
       ].join(' ');
     };
-    // The stops are paired by each key in turn: first equal ones, then those that are given other variables, and then
-    // equal ones in a play with another name or other hosts.
+    // The stops are paired in three rounds: equal stops, then stops whose blocks, includes or role entries give them
+    // other variables, and then equal stops in a play with another name or other hosts.
     const pairs = pairBy(stops, [
       (stop, key) => `${keyOf(stop, withVariables[key])} ${titleOfPlay(stop.step.play)}`,
       (stop, key) => `${keyOf(stop, withoutVariables[key])} ${titleOfPlay(stop.step.play)}`,
       (stop, key) => keyOf(stop, withVariables[key]),
     ]);
-    return { resolve, rows: toRows(stops, pairs) };
+    return { resolve: keyOfNotified, rows: toRows(stops, pairs) };
   };
 }
 
@@ -99,6 +105,7 @@ function toRows(stops: Both<readonly Stop[]>, pairs: readonly Row[]): readonly R
   // Maps each new play to its old version. The start of a play is paired before its tasks are looked at.
   const oldRuns = new Map<PlayRun, PlayRun>();
   const candidates = pairs.filter(isOnBothSides).flatMap(({ old, new: current }) => {
+    // A `components` stop, which applies the services of a typed inventory, counts as the start of a play.
     const startsPlay =
       current.kind === 'components' || (current.kind === 'step' && current.step.kind === 'play');
     if (startsPlay) oldRuns.set(current.step.run, old.step.run);
@@ -126,6 +133,7 @@ function toRows(stops: Both<readonly Stop[]>, pairs: readonly Row[]): readonly R
 
 /** Pairs the handlers of both sides, so that it is no change to rename one together with the `notify` of its tasks. */
 function createResolver(stops: Both<readonly Stop[]>): Alignment['resolve'] {
+  // Of several handlers with one name, only the one that Ansible picks (`findHandler`) counts.
   const handlers = mapBoth(stops, (ofSide) =>
     ofSide.flatMap(({ kind, step }) =>
       kind === 'step' && step.isHandler && findHandler(step) === step ? step : [],
@@ -135,23 +143,24 @@ function createResolver(stops: Both<readonly Stop[]>): Alignment['resolve'] {
     entriesOf(node)
       .map(({ key, value }) => (key === 'name' ? '' : key + keyOfValue(value)))
       .join();
+  // Handlers are paired by name and content, then by content, then by name, and last by name in any case.
   const pairs = pairBy(handlers, [
     (step) => writtenName(step) + textOfCall(step),
     textOfCall,
     writtenName,
     (step) => writtenName(step).toLowerCase(),
   ]);
-  const renamed = new Map(pairs.map(({ old, new: current }) => [old, current]));
+  const newHandlerOf = new Map(pairs.map(({ old, new: current }) => [old, current]));
   const byRun = groupedBy(concatBoth(handlers), ({ run }) => run);
-  const answers = oncePerObject((_run: PlayRun) => new Map<string, readonly string[]>());
+  const cacheOfRun = oncePerObject((_run: PlayRun) => new Map<string, readonly string[]>());
   /**
    * The new names of the handlers that a name notifies. The name itself is added if no handler has it, or if one of
    * these handlers has a template as its name.
    */
-  const resolveOne = (run: PlayRun, name: string): readonly string[] => {
+  const listNotifiedNames = (run: PlayRun, name: string): readonly string[] => {
     const names = (byRun.get(run) ?? [])
       .filter((handler) => isNamed(handler, resolveHandlerName(handler), [name]))
-      .map((handler) => writtenName(renamed.get(handler) ?? handler));
+      .map((handler) => writtenName(newHandlerOf.get(handler) ?? handler));
     return names.length === 0 || names.some(isTemplated)
       ? [...names, keyWithoutHandler(name)]
       : names;
@@ -159,7 +168,7 @@ function createResolver(stops: Both<readonly Stop[]>): Alignment['resolve'] {
   return ({ run }, names) =>
     names.length === 0
       ? ''
-      : unite(names, (name) => memo(answers(run), name, () => resolveOne(run, name)))
+      : unite(names, (name) => memo(cacheOfRun(run), name, () => listNotifiedNames(run, name)))
           .sort()
           .join('\n');
 }

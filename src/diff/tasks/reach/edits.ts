@@ -1,7 +1,12 @@
 /**
- * Finds the *causes* of a change before any play is followed: the changed variables, groups and files. Each is given to
- * the *words* by which a task may read it, such as the name of the variable or `group web`. The *spread* of `causes.ts`
- * passes it on to the variables whose templates read these words.
+ * Finds what a change has altered before any play is followed: its variables, groups and files. These *causes* later
+ * decide which tasks have to be evaluated.
+ *
+ * Each cause is filed under the *words* by which a task may read it, such as `port` or `group web`. The `Spread` of
+ * `causes.ts` holds that index, and extends it to the variables whose templates read those words:
+ *
+ *     port: 81                  # changed, so a cause under the word `port`
+ *     url: "x:{{ port }}"       # so a task that reads `url` has that cause too
  */
 import { courseOfRun } from '../../../analysis/catalog/step-reads.js';
 import { groupWord, anyGroup, playHosts } from '../../../analysis/catalog/words.js';
@@ -70,9 +75,11 @@ export interface EditedFile extends FileUse {
 
 export interface Edits {
   readonly files: readonly EditedFile[];
+  /** Describes each cause. `origins.add` registers a cause, and `origins.widen` makes it count for all hosts. */
   readonly origins: Origins;
   /** For each side, the variables of the inventory that read each word. */
   readonly readers: readonly Readers[];
+  /** For each word, the causes that may change it. */
   readonly spread: Spread;
   /** The hosts whose own values or groups have changed. */
   readonly hosts: ReadonlySet<string>;
@@ -102,20 +109,20 @@ export function findEdits(sides: Both<PlaySide>, request: EditRequest): Edits {
     return origins.add(origin);
   };
   const variables = findChangedVariables(sides, request);
-  for (const [name, ofVariable] of variables)
-    spread.addVariable(name, addForHosts({ kind: 'variable', name, hosts: ofVariable }));
+  for (const [name, affectedHosts] of variables)
+    spread.addVariable(name, addForHosts({ kind: 'variable', name, hosts: affectedHosts }));
   const changesServices = changes.some(({ subject }) => subject !== 'variable');
-  // `moved` collects the hosts that may run other tasks altogether. An option of the inventory may change anything.
-  const moved = new Set(
+  // The hosts that may run other tasks altogether. If an option of the inventory changes, that holds for all hosts.
+  const reroutedHosts = new Set(
     changes.some(({ subject }) => subject === 'option') ? sides.new.inventory.listHosts() : [],
   );
-  // Groups can differ only if more than variables has changed. Any host can read the members of a group, so the cause
-  // is widened to all hosts.
-  for (const name of changesServices ? findChangedGroups(sides, moved) : [])
+  // Groups can differ only if more than variables has changed. Any host can read the members of a group: by its name,
+  // by a computed name, as the hosts of the play, or through `hostvars`.
+  for (const name of changesServices ? findChangedGroups(sides, reroutedHosts) : [])
     for (const word of [groupWord(name), anyGroup, playHosts, 'hostvars'])
       spread.addWord(word, origins.widen(origins.add({ kind: 'group', name })));
-  // An empty `hidden` means that a side cannot read the file, and no name in it is known. There is nothing to follow
-  // then.
+  // A file with an empty `hidden` cannot be read on one side, and no name in it is known, so there is nothing to
+  // follow.
   for (const file of files.filter(({ hidden }) => hidden?.length !== 0)) {
     const origin: Origin = { kind: 'file', name: file.name };
     const reachesAll = reachesAllTasks(sides, file);
@@ -127,14 +134,16 @@ export function findEdits(sides: Both<PlaySide>, request: EditRequest): Edits {
     for (const play of file.users.filter(isPlay))
       plays.set(play, reachesAll || plays.get(play) === true);
     if (reachesAll) spread.addWord('hostvars', origins.widen(origins.add(origin)));
-    // A *user* of a file is a play, or else the inventory or one of its groups and hosts.
+    // Each of the `users` of a file is a play, or else the inventory or one of its groups and hosts.
     const isUsedByInventory = !file.users.every(isPlay);
     if (isUsedByInventory && (reachesAll || file.kind === 'content'))
-      for (const host of file.listHosts()) (reachesAll ? moved : hosts).add(host);
+      for (const host of file.listHosts())
+        if (reachesAll) reroutedHosts.add(host);
+        else hosts.add(host);
   }
   // Every step of a play reads the word `courseOfRun`, so this cause reaches all tasks of these hosts.
-  if (moved.size > 0)
-    spread.addWord(courseOfRun, addForHosts({ kind: 'host', name: '', hosts: moved }));
+  if (reroutedHosts.size > 0)
+    spread.addWord(courseOfRun, addForHosts({ kind: 'host', name: '', hosts: reroutedHosts }));
   const formerNames = new Map(
     changes.flatMap(({ subject, action, name, old }) =>
       subject === 'host' && action === 'renamed' && old?.name ? [[name, old.name]] : [],
@@ -164,6 +173,7 @@ function reachesAllTasks(sides: Both<PlaySide>, file: EditedFile): boolean {
   return sideKeys.some(isFolder) || changesSetting(sides, file, generalSettings);
 }
 
+/** Whether a file is a `.cfg` file in which the lines that match `lines` differ between the sides. */
 function changesSetting(sides: Both<PlaySide>, { paths }: EditedFile, lines: RegExp): boolean {
   const { old, new: current } = mapBoth(paths, (path, key) =>
     path.endsWith('.cfg') ? readText(sides[key].files, path).match(lines)?.join() : undefined,
@@ -171,10 +181,12 @@ function changesSetting(sides: Both<PlaySide>, { paths }: EditedFile, lines: Reg
   return old !== current;
 }
 
+/** The changed files that a compared play or the inventory uses, each with how it is used. */
 function listEditedFiles(
   sides: Both<PlaySide>,
   { owners, files }: EditRequest,
 ): readonly EditedFile[] {
+  // The files of `group_vars` and `host_vars` are paired across the sides, and those with equal text are dropped.
   const varsFiles = owners
     .flatMap(({ paths }) => pairBy(paths, [(path, key) => sides[key].identify(path)]))
     .filter(
@@ -234,12 +246,13 @@ function findChangedVariables(
   { changes, owners }: EditRequest,
 ): ReadonlyMap<string, ReadonlySet<string>> {
   const variables = new Map<string, Set<string>>();
-  const all = sides.new.inventory.listHosts();
+  const allHosts = sides.new.inventory.listHosts();
   const add = (name: string, hosts: readonly string[]): void => {
     const seenBy = memo(variables, name, () => new Set());
     for (const host of hosts) seenBy.add(host);
-    // What all hosts get, the implicit `localhost` and a made-up host get too.
-    if (seenBy.size >= all.length) seenBy.add('localhost').add(otherHost);
+    // What all hosts get, the implicit `localhost` gets too, and so does `otherHost`, the placeholder for hosts that
+    // the inventory lacks.
+    if (seenBy.size >= allHosts.length) seenBy.add('localhost').add(otherHost);
   };
   // A typed inventory may give Ansible a variable under another name.
   for (const change of changes)
@@ -249,6 +262,7 @@ function findChangedVariables(
         ...sideKeys.map((key) => sides[key].plays().nameInAnsible(name)),
       ]))
         add(spelling, change.hosts ?? []);
+  // A variable that is edited in `group_vars` or `host_vars` counts for all hosts that load the file.
   for (const { kind, owner, paths } of owners) {
     const inventory = readInventory(sides.new);
     const members = inventory.groups.has(owner) ? inventory.membersOf(owner) : [];
@@ -261,12 +275,13 @@ function findChangedVariables(
   // hosts.
   for (const { names, listFillers } of listEditedGroups(sides))
     if (listFillers().length > 0) for (const name of names) add(name, []);
-  for (const name of findChangedInMaps(mapBoth(sides, listExtraMaps))) add(name, all);
-  const places = mapBoth(sides, ({ inventory, identify }) =>
+  for (const name of findChangedInMaps(mapBoth(sides, listExtraMaps))) add(name, allHosts);
+  // If the inventory has moved, the variables that hold its path change.
+  const inventoryPaths = mapBoth(sides, ({ inventory, identify }) =>
     [inventory.path, ...listInventoryPaths(inventory)].map(identify).join('\n'),
   );
-  if (places.old !== places.new)
-    for (const name of ['inventory_dir', 'inventory_file']) add(name, all);
+  if (inventoryPaths.old !== inventoryPaths.new)
+    for (const name of ['inventory_dir', 'inventory_file']) add(name, allHosts);
   return variables;
 }
 
@@ -278,10 +293,10 @@ function listExtraMaps(side: PlaySide): readonly MapNode[] {
 }
 
 /**
- * The groups with other members, or with their members in another order. Adds the hosts that join or leave one to
- * `moved`.
+ * The groups with other members, or with their members in another order. The hosts that join or leave a group are added
+ * to `reroutedHosts`.
  */
-function findChangedGroups(sides: Both<PlaySide>, moved: Set<string>): readonly string[] {
+function findChangedGroups(sides: Both<PlaySide>, reroutedHosts: Set<string>): readonly string[] {
   const inventories = mapBoth(sides, readInventory);
   const groups = new Set([
     'all',
@@ -294,16 +309,16 @@ function findChangedGroups(sides: Both<PlaySide>, moved: Set<string>): readonly 
     );
     if (members.old?.join() === members.new?.join()) return false;
     const { old: left, new: joined } = keepUnshared(mapBoth(members, (hosts) => hosts ?? []));
-    for (const host of [...left, ...joined]) moved.add(host);
+    for (const host of [...left, ...joined]) reroutedHosts.add(host);
     return true;
   });
 }
 
 /**
- * Indexes the variables of the inventory by the words that they read. With `namesFiles`, values without a template are
- * included, since they may name a file.
+ * Indexes the variables of the inventory by the words that they read. Values without a template matter only if files
+ * have changed, since such a value may be the name of a file.
  */
-function indexInventory(side: PlaySide, namesFiles: boolean): Readers {
+function indexInventory(side: PlaySide, includesPlainValues: boolean): Readers {
   const project = side.project();
   const { files } = project;
   const paths = listLoadedParents(project)
@@ -311,21 +326,24 @@ function indexInventory(side: PlaySide, namesFiles: boolean): Readers {
     .flatMap((folder) => files.listFiles(folder));
   const ofFiles = paths
     .filter((path) =>
-      files.readIf(path, (text) => !isVaultText(text) && (namesFiles || isTemplated(text))),
+      files.readIf(
+        path,
+        (text) => !isVaultText(text) && (includesPlainValues || isTemplated(text)),
+      ),
     )
     .flatMap((path) => readVariables(side, path) ?? []);
-  const all: Pick<Entry, 'key' | 'value'>[] = [...ofFiles, ...listExtraMaps(side)].flatMap(
+  const definitions: Pick<Entry, 'key' | 'value'>[] = [...ofFiles, ...listExtraMaps(side)].flatMap(
     entriesOf,
   );
   // Hosts share most nodes of values, so a node is skipped if it was last added under the same name.
-  const names = new Map<Node, string>();
+  const lastNameOfNode = new Map<Node, string>();
   for (const host of side.side.resolved.hosts)
     for (const { name: key, value } of host.variables()) {
-      if (names.get(value) !== key) all.push({ key, value });
-      names.set(value, key);
+      if (lastNameOfNode.get(value) !== key) definitions.push({ key, value });
+      lastNameOfNode.set(value, key);
     }
   return indexReaders(
     project,
-    namesFiles ? all : all.filter(({ value }) => containsTemplate(value)),
+    includesPlainValues ? definitions : definitions.filter(({ value }) => containsTemplate(value)),
   );
 }

@@ -14,8 +14,8 @@ import type { MapNode, Node } from '../../../formats/yaml/node.js';
 import { filterEntries, mapAt } from '../../../analysis/playbooks/nodes.js';
 
 /**
- * Splits a node into the variables that it gives and the rest. For a map, `given` always has two maps: its `vars`, and
- * its parameters.
+ * Splits the YAML of a role entry, include or block into the variables that it gives, and the rest. For a map, `given`
+ * always has two maps, which may be empty: its `vars`, and its parameters, such as `port` above.
  */
 export const splitGiven = oncePerObject(
   (node: Node): { readonly given: readonly MapNode[]; readonly rest: Node } => {
@@ -33,8 +33,8 @@ export const splitGiven = oncePerObject(
 );
 
 /**
- * All variables that a step is given, outermost first. Two steps that are lined up have corresponding maps at each
- * index.
+ * All variables that a task, role or file is given by itself and by what surrounds it, outermost first. For the old and
+ * the new version of a step, the maps at the same index belong together.
  */
 export const listGivenMaps: (step: Step) => readonly MapNode[] = oncePerObject((step: Step) => [
   ...(step.parent ? listGivenMaps(step.parent) : []),

@@ -1,6 +1,6 @@
 /**
- * Goes from the *stops* of a playbook, which are its tasks and the other places at which a host may call something, to
- * the runs of its plays and their hosts.
+ * Finds the plays of a playbook and the hosts that they may run on. A `PlayRun` is one run of a play, so a play that is
+ * imported twice has two. A `Stop` is a task or another place in the playbook, and belongs to one run.
  */
 import type { PlayRun } from '../../../analysis/traces/steps.js';
 import type { Stop } from '../../../analysis/catalog/stops.js';
