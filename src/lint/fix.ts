@@ -1,9 +1,12 @@
 /**
- * `--fix`: removes unused and redundant configuration from an inventory's files. One removal can
- * reveal another, so fixing runs in rounds until nothing more is found. Each round is verified
- * against this inventory and all known inventories that share its files. Their output must stay the
- * same, except for the empty groups of removed tags and services. Removals that change anything
- * else are rejected individually. Does not write files.
+ * `lint --fix`: removes unused and redundant configuration from the files of an inventory in this tool's own format. It
+ * returns the new texts, and writes no file.
+ *
+ * One removal can reveal another: once an unused tag is gone, the service that only it had is unused too. So fixing
+ * runs in rounds until nothing more is found. Each round is verified against this inventory and its *neighbours*, the
+ * known inventories that share its files. Their output must stay the same, except for the empty groups of removed tags
+ * and services. A removal that changes anything else is rejected, and the others are still made.
+ *
  * The rules offer no fix for a tag whose group a play may read, or which may get hosts from a play or another source.
  * Text that cannot be removed cleanly stays too, such as an anchor that an alias needs.
  */
@@ -45,8 +48,8 @@ interface FixRun {
 }
 
 /**
- * Computes the fixed files. If `run` is given, `system` must already reflect its earlier edits, and
- * the result includes them.
+ * Computes the fixed files of the inventory at `path`. `consumers` are the paths of the inventories that use its
+ * exports. If `run` is given, `system` must already reflect its earlier edits, and the result includes them.
  */
 export function fixInventory(
   system: System,
@@ -69,13 +72,13 @@ export function fixInventory(
       consumers,
       run?.peers,
     );
-    const left = findingsWithAdopted(resolution, { ...options, project });
+    const findings = findingsWithAdopted(resolution, { ...options, project });
     const mayTry = (finding: Finding): finding is FixableFinding => {
       if (finding.fix === undefined || refused.has(keyOf(finding, files))) return false;
       const edits = editsFor(finding.fix.removals, resolution.loaded.workspace.documents);
       return edits?.every(({ source }) => isEditable(source.path)) === true;
     };
-    const candidates = round < maxRounds && resolution.valid ? left.filter(mayTry) : [];
+    const candidates = round < maxRounds && resolution.valid ? findings.filter(mayTry) : [];
     if (candidates.length === 0)
       return {
         files: files.changed(),
@@ -84,13 +87,14 @@ export function fixInventory(
         resolution,
       };
     const originals = (before ??= [resolution, ...options.neighbours.resolutions]);
+    // `safeSubset` tries all candidates together, and halves the list until it has found those that fail the test.
     const accepted = safeSubset(candidates, (subset) => {
       const edits = editsOf(subset, resolution);
       return edits !== undefined && changesNothing(originals, files.withEdits(edits).system);
     });
-    const isAccepted = new Set(accepted);
+    const acceptedSet = new Set(accepted);
     for (const candidate of candidates)
-      if (!isAccepted.has(candidate)) refused.add(keyOf(candidate, files));
+      if (!acceptedSet.has(candidate)) refused.add(keyOf(candidate, files));
     for (const { diagnostic, fix } of accepted)
       done.push({ span: files.originalSpan(diagnostic.span), title: fix.title });
     files = files.withEdits(editsOf(accepted, resolution) ?? []);
@@ -147,6 +151,7 @@ function isSameList(before: ResolvedInventory, after: ResolvedInventory): boolea
   };
   const expected = emitList({ ...before, inventory: reduced }, true);
   const actual = emitList(after, true);
+  // The outputs can be large, so they are compared chunk by chunk.
   for (;;) {
     const chunk = expected.next();
     if (chunk.value !== actual.next().value) return false;

@@ -1,6 +1,11 @@
 /**
- * `Linted` is the input of the rules for typed inventories: a valid inventory with its *neighbours*. These are the other
- * known inventories that read the same files or use its exports. A definition counts as used if any of them uses it.
+ * `Linted` is the input of the lint rules for a *typed* inventory, which is one in this tool's own format. The
+ * functions here look up its parts.
+ *
+ * It holds the valid inventory as a `Resolution` (its loaded files and resolved hosts), and its *neighbours*: the other
+ * known inventories that read the same files, or that are its *consumers* because they use its exports. A definition
+ * counts as used if any of them uses it. So a tag in a file that `staging` and `production` both include is not unused
+ * if only `production` has hosts with it.
  */
 import type { OpenInventory } from '../ansible/layers/open-inventory.js';
 import { dirname, join } from 'node:path';
@@ -104,11 +109,12 @@ export function elsewhereFinder(
 ): (span: Span) => boolean {
   const pathOf = pathFinder(realPath);
   const entry = realPath(loaded.inventory.path);
-  const home = join(dirname(entry), '/');
+  const entryFolder = join(dirname(entry), '/');
   return (span) => {
     const path = pathOf(span);
     if (path === entry) return false;
-    return neighbours.shared.has(path) || (!neighbours.isComplete && !path.startsWith(home));
+    // Unless all consumers are known, any file outside the inventory's own folder may be shared.
+    return neighbours.shared.has(path) || (!neighbours.isComplete && !path.startsWith(entryFolder));
   };
 }
 
@@ -120,7 +126,7 @@ export function listRealPaths(
   return loaded.workspace.documents.map(({ source }) => realPath(source.path));
 }
 
-/** The names under which an inventory has the one in the real path `folder` as an upstream. */
+/** The names under which an inventory uses the exports of another one, its *upstream*, in the real path `folder`. */
 export function listUpstreamsAt(
   { loaded }: Resolution,
   folder: string,

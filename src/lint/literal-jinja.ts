@@ -1,6 +1,12 @@
 /**
- * Finds Jinja in the fields that are plain text, such as the value of an export or the path of a config. It counts
- * only if it is valid and names a variable of the inventory or of Ansible, since other programs use braces too.
+ * Finds Jinja in those fields of a typed inventory (one in this tool's own format) that are plain text, so that nothing
+ * evaluates it:
+ *
+ *     exports:
+ *       db_host: {value: "{{ groups.db[0] }}"}    # other inventories get the braces
+ *
+ * Jinja counts only if it is valid and names a variable of the inventory or of Ansible, since other programs use braces
+ * too.
  */
 import { listReadsOfText } from '../analysis/jinja/read-text.js';
 import { nowhere } from '../base/source/source.js';
@@ -17,7 +23,7 @@ import { plain, type Finding } from './finding.js';
 import type { LintedFiles } from './inputs.js';
 import { type Linted, listRoots } from './linted.js';
 
-const useAlias = 'write the value itself, or share it through a YAML anchor and alias';
+const aliasAdvice = 'write the value itself, or share it through a YAML anchor and alias';
 
 /** Fields whose strings are plain text. `subject` names them in the message, and `help` says what works there. */
 interface LiteralParts {
@@ -32,14 +38,14 @@ export function findLiteralJinja(
 ): Finding[] {
   const roots = listRoots(linted);
   // The names of all variables that the inventory or its variables files set or declare.
-  const listNames = once(() => {
-    const maps = collectFromNodes(
+  const listVariableNames = once(() => {
+    const mapsOfInventory = collectFromNodes(
       roots.map(({ root }) => root),
       (node, entry) => (/^(?:vars|variables|compose)$/.test(entry?.key ?? '') ? node : undefined),
     );
-    const layers = (files?.listLayers() ?? []).map(({ vars }) => vars);
+    const mapsOfFiles = (files?.listLayers() ?? []).map(({ vars }) => vars);
     return new Set(
-      [...maps, ...layers]
+      [...mapsOfInventory, ...mapsOfFiles]
         .flatMap(mapsOf)
         .flatMap(entriesOf)
         .map(({ key }) => safeName(key)),
@@ -48,7 +54,7 @@ export function findLiteralJinja(
   const isVariable = (name: string): boolean =>
     /^(?:ansible_|(?:groups|hostvars|playbook_dir)$)/.test(name) ||
     builtInVariables.has(name) ||
-    listNames().has(name);
+    listVariableNames().has(name);
   return roots
     .filter(({ root }) => holdsTemplate(root.source.text))
     .flatMap(({ root, isServiceFile }) =>
@@ -81,12 +87,13 @@ function pickFields(owners: readonly Node[], keys: readonly string[]): readonly 
   return owners.flatMap((owner) => keys.flatMap((key) => nodeAt(owner, key) ?? []));
 }
 
+/** The plain fields in a file of the inventory. */
 function listInInventory(root: Node): readonly LiteralParts[] {
   return [
     {
       nodes: pickFields(valuesAt([root], 'exports'), ['value']),
       subject: 'the value of an export',
-      help: `${useAlias}; if other inventories are meant to get the braces, mark it as \`!unsafe\``,
+      help: `${aliasAdvice}; if other inventories are meant to get the braces, mark it as \`!unsafe\``,
     },
     {
       nodes: [
@@ -95,12 +102,13 @@ function listInInventory(root: Node): readonly LiteralParts[] {
         ...pickFields(valuesAt([root], 'host_sources'), ['file', 'command', 'url', 'filters']),
       ],
       subject: 'this setting',
-      help: useAlias,
+      help: aliasAdvice,
     },
     listInServices(valuesAt([root], 'services')),
   ];
 }
 
+/** The plain fields in the definitions of services. */
 function listInServices(services: readonly Node[]): LiteralParts {
   const processes = valuesAt(services, 'processes');
   const configs = [

@@ -1,6 +1,10 @@
 /**
- * Checks whether the values of one variable still merge to the same result, with the same key order, after some of their
- * entries are removed. A `Rank` holds the entries of one order. Uses the merge of `inventory/resolve/`.
+ * Checks whether a variable keeps its merged value, with the same key order, after some of its entries are removed:
+ *
+ *     db: {port: 5432}              # set for all hosts
+ *     db: {port: 5432, user: ann}   # set for this host, where `port` can be removed
+ *
+ * The entries come as a list of ranks, lowest precedence first. A `Rank` has the entries of equal precedence.
  */
 import { tracedValue, traceEntries } from '../inventory/resolve/trace.js';
 import type { Entry, Node } from '../formats/yaml/node.js';
@@ -32,7 +36,7 @@ function withoutRemoved(entries: readonly Entry[], removed: ReadonlySet<Entry>):
   return entries.filter((entry) => !removed.has(entry)).map((entry) => pruned(entry, removed));
 }
 
-/** Merges values, given in ascending precedence, as `inventory/resolve/` does for a host. */
+/** Merges the entries of one variable, as `inventory/resolve/` does for a host. */
 export function mergedOf(ranks: readonly Rank[]): Node | undefined {
   return tracedValue(traceEntries(ranks));
 }

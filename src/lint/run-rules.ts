@@ -6,8 +6,7 @@
  * 3. Findings get their configured levels, and one that another explains is dropped (`apply-levels.ts`).
  * 4. Findings with one cause are joined into one, which is called folding.
  *
- * Two kinds of findings come from no rule and join later: those about the settings of `lint` at step 3, and those about
- * unread sources of the inventory after it. A *typed* inventory is one in this tool's own format, not in Ansible's.
+ * A *typed* inventory is one in this tool's own format, not in Ansible's. It has already been checked by `validate`.
  */
 import type { Steps } from '../base/data/steps.js';
 import { secretsOf } from '../base/diagnostics/conceal.js';
@@ -45,6 +44,7 @@ interface Unfolded {
   readonly secrets: readonly Span[];
 }
 
+/** Runs all rules, folds their findings, and marks the secrets that no message or excerpt may show. */
 export function* runRules(inputs: LintInputs, options: RunOptions): Steps<Finding[]> {
   const { findings, secrets } = yield* collectFindings(inputs, options, lintRules);
   // A joined finding is a new diagnostic, and so has no fix.
@@ -52,9 +52,12 @@ export function* runRules(inputs: LintInputs, options: RunOptions): Steps<Findin
   const folded = foldFindings(findings);
   const foldedFixes = folded.map((finding) => fixes.get(finding));
   const hosts = inputs.hosts?.inventory.listHosts() ?? [];
-  return withoutSecretHosts(folded, hosts).map((shown, index) => ({
+  // A line such as `ansible_password=…` in an inventory becomes the name of a host, which messages must not show.
+  return withoutSecretHosts(folded, hosts).map((diagnosticToShow, index) => ({
     diagnostic:
-      secrets.length === 0 ? shown : { ...shown, secrets: [...(shown.secrets ?? []), secrets] },
+      secrets.length === 0
+        ? diagnosticToShow
+        : { ...diagnosticToShow, secrets: [...(diagnosticToShow.secrets ?? []), secrets] },
     fix: foldedFixes[index],
   }));
 }
@@ -66,11 +69,11 @@ export function* collectFindings(
   rules: readonly LintRule[],
 ): Steps<Unfolded> {
   // The findings of the rules that need a typed inventory, and all other findings.
-  const ofTyped: RuleFinding[] = [];
-  const ofProject: RuleFinding[] = earlier.map(plain);
+  const typedFindings: RuleFinding[] = [];
+  const projectFindings: RuleFinding[] = earlier.map(plain);
   // Each `yield` lets the caller pause or abandon the run. A slow rule asks for that by giving `undefined`.
   for (const { needs, find } of rules) {
-    const findings = needs.includes('typed') ? ofTyped : ofProject;
+    const findings = needs.includes('typed') ? typedFindings : projectFindings;
     for (const finding of find(inputs)) {
       if (finding === undefined) yield undefined;
       else findings.push(finding);
@@ -78,9 +81,10 @@ export function* collectFindings(
     yield undefined;
   }
   const { files } = inputs;
-  const reported = applyComments(inputs, realPath, ofTyped, ofProject).map((finding) =>
+  const reported = applyComments(inputs, realPath, typedFindings, projectFindings).map((finding) =>
     files ? adviseOnInstalled(files.project, finding) : finding,
   );
+  // Two kinds of findings come from no rule: those about unread sources, and those about the settings of `lint`.
   const levelled = [
     ...listUnreadSources(inputs)
       .flatMap((error) => levelUnreadSource(error, settings))
@@ -91,42 +95,47 @@ export function* collectFindings(
       printed,
     ),
   ];
-  // `ofProject` still has the findings that were silenced or dropped, so their secrets are hidden in all excerpts too.
-  // `ofTyped` adds nothing here: the secrets of such a finding are hidden through that finding, if it is printed.
-  return { findings: levelled, secrets: secretsOf(ofProject.map(({ diagnostic }) => diagnostic)) };
+  // The secrets come from `projectFindings`, which still has the silenced and dropped findings, so that those secrets
+  // are hidden in all excerpts too. A secret in `typedFindings` is hidden only through its own finding.
+  return {
+    findings: levelled,
+    secrets: secretsOf(projectFindings.map(({ diagnostic }) => diagnostic)),
+  };
 }
 
 /** Returns the findings that no ignore comment silences, and the findings about invalid or unused comments. */
 function applyComments(
   inputs: LintInputs,
   realPath: RunOptions['realPath'],
-  ofTyped: readonly RuleFinding[],
-  ofProject: readonly RuleFinding[],
+  typedFindings: readonly RuleFinding[],
+  projectFindings: readonly RuleFinding[],
 ): readonly RuleFinding[] {
   const silencing: Partial<Silencing> = inputs.typed?.resolution.silencing ?? {};
   const { files } = inputs;
-  const commented = files === undefined ? [] : [...files.scanned, ...files.scanTasks()];
-  const silencer = createSilencer(realPath, commented, silencing);
-  // `validate` has already checked a typed inventory and the variables files beside it. Its warnings pass through the
-  // silencer only to mark their ignore comments as used.
-  const ofInventory = silencing.unfiltered ?? [];
-  silencer.filter(ofInventory.map(plain));
+  const filesWithComments = files === undefined ? [] : [...files.scanned, ...files.scanTasks()];
+  const silencer = createSilencer(realPath, filesWithComments, silencing);
+  // `filter` also marks each comment that matches as used. The warnings of `validate` pass through it only for that.
+  const validateWarnings = silencing.unfiltered ?? [];
+  silencer.filter(validateWarnings.map(plain));
   // No rule may repeat a likely mistake that `validate` has reported, or that a comment has accepted there.
   const alreadyReported = new Set(
-    ofInventory.filter(({ code }) => mistakeCodes.has(code)).map(identify),
+    validateWarnings.filter(({ code }) => mistakeCodes.has(code)).map(identify),
   );
   const isNew = ({ diagnostic }: RuleFinding): boolean =>
     !alreadyReported.has(identify(diagnostic));
-  // Ansible's own warnings, which come with `ofProject`, are reworded or replaced with findings at better places. The
-  // silencer runs before and after that, so that a comment works at either place.
-  const revised = reviseAnsibleWarnings(silencer.filter(ofProject.filter(isNew)), inputs);
-  const remaining = silencer.filter([...ofTyped, ...revised]);
+  // Ansible's own warnings, which are among `projectFindings`, are reworded or replaced with findings at better places.
+  // The silencer runs before and after that, so that a comment works at either place.
+  const revised = reviseAnsibleWarnings(silencer.filter(projectFindings.filter(isNew)), inputs);
+  const remaining = silencer.filter([...typedFindings, ...revised]);
   // A comment that has silenced nothing is not reported if another run may need it, as for another inventory.
   const mayBeUsedElsewhere = createElsewhereTest(inputs);
   return [...remaining, ...silencer.checkComments(mayBeUsedElsewhere)];
 }
 
-/** It is only a hint if a script or plugin was not run, or if a source is missing that Git ignores. */
+/**
+ * The errors about sources of the inventory that were not read. The error becomes a hint for a script or plugin that
+ * was not run, and for a missing source that Git ignores.
+ */
 function listUnreadSources({ files, hosts }: LintInputs): readonly Diagnostic[] {
   return (hosts?.inventory.unreadSources ?? []).map((error) => {
     const isExcused =

@@ -1,9 +1,16 @@
 /**
  * Lists what one task does on one host: a call of its module for each item of its loop, or the reason why it is
- * skipped.
+ * skipped. These results are the *entries* of the catalog.
  *
- * A *pass* is the task for one item. A *doubt* is a condition that the interpreter of plays could not decide. Each
- * doubt is decided again for each pass, and one that stays open becomes a condition of the call.
+ *     - user: {name: "{{ item }}"}
+ *       loop: [ann, bob]
+ *       when: [item != "bob", probe is changed]
+ *
+ * This gives a call for `ann` under the condition `probe is changed`, and a skipped entry for `bob`.
+ *
+ * A *pass* is the task for one item. A *doubt* is a condition that could not be decided for the task as a whole. Each
+ * doubt is decided again for each pass, and one that stays open becomes a condition of the call. A `Job` is the task
+ * and the host, with the `engine` that evaluates templates. `engine.isCompared` is true if the calls are for `diff`.
  */
 import { basename } from 'node:path';
 import { nodeAt } from '../../formats/yaml/look-up.js';
@@ -60,8 +67,9 @@ export function steers({ task }: Step): boolean {
 /** Like `steers`, except that a comparison lists a `set_fact` which notifies, may fail or fills the cache of facts. */
 function onlySteers({ step, engine }: Job): boolean {
   const { action, node, args } = step.task;
-  const effect = nodeAt(node, 'notify') ?? nodeAt(node, 'failed_when') ?? nodeAt(args, 'cacheable');
-  const doesMore = engine.isCompared && action === 'set_fact' && effect !== undefined;
+  const furtherEffect =
+    nodeAt(node, 'notify') ?? nodeAt(node, 'failed_when') ?? nodeAt(args, 'cacheable');
+  const doesMore = engine.isCompared && action === 'set_fact' && furtherEffect !== undefined;
   return steers(step) && !doesMore;
 }
 
@@ -73,7 +81,7 @@ export function listCalls(
   const { step, host, engine } = taskJob;
   if (step.task.action.startsWith('import_') || !mayReach(step, host)) return [];
   const job: Job = { ...taskJob, isWanted, onlyArguments, explainsSkips, named: nameTask(taskJob) };
-  const evaluate = (list: () => readonly Entry[]): readonly Entry[] =>
+  const withinLimits = (list: () => readonly Entry[]): readonly Entry[] =>
     engine.evaluate(list) ?? [
       exceededLimit(step, 'a task exceeds the limits on the work of templates'),
     ];
@@ -82,9 +90,10 @@ export function listCalls(
   if (taskDoubts === undefined) {
     const reason = findSkip(step, host);
     return 'condition' in reason
-      ? evaluate(() => skipFor(job, job.openScope(), reason.condition, true))
+      ? withinLimits(() => skipFor(job, job.openScope(), reason.condition, true))
       : skip(job, reason);
   }
+  // Ansible runs `add_host` and `pause` for one host only, as if they had `run_once`.
   const runsOnce =
     !steers(step) &&
     !step.isHandler &&
@@ -95,14 +104,15 @@ export function listCalls(
     ...describeDoubts(job, taskDoubts),
     ...(isFirst === 'may' ? [{ kind: 'once', written: 'it is the first host' } as const] : []),
   ];
-  const loop = engine.evaluate(() => engine.observe(() => readItems(job, step, host)));
-  if (loop === undefined)
+  // `observe` gives the items as its `result`, and notes on why a run may have others.
+  const observed = engine.evaluate(() => engine.observe(() => readItems(job, step, host)));
+  if (observed === undefined)
     return [exceededLimit(step, 'a loop exceeds the limits on the work of templates')];
-  const { passes } = loop.result;
+  const { passes } = observed.result;
   if (passes.length === 0) return skip(job, { kind: 'empty loop' });
-  const ofLoop = { ...loop.result, doubts, notes: [...loop.notes.keys()] };
+  const loop = { ...observed.result, doubts, notes: [...observed.notes.keys()] };
   return [
-    ...runLoop(job, ofLoop, (pass) => evaluate(() => runPass(job, ofLoop, pass))),
+    ...runLoop(job, loop, (pass) => withinLimits(() => runPass(job, loop, pass))),
     ...listLongLoop(step, host, steers(step) ? undefined : passes),
   ];
 }
@@ -115,37 +125,43 @@ interface Loop extends Items {
 }
 
 /**
- * Runs each pass. If an item is a whole entry of `hostvars` in which a variable is undefined, that may instead fail
- * this pass or the whole loop (`faults/failing-entries.ts`).
+ * Lists the entries of all passes. One case needs more: an item may hold all variables of a host, as in
+ * `groups.web | map('extract', hostvars)`, and one of these may need something undefined. Such a *broken entry* of
+ * `hostvars` fails its own pass or the whole loop (`faults/failing-entries.ts`).
  */
 function runLoop(
   job: Job,
   { doubts, passes }: Loop,
-  run: (pass: Pass<Raw>) => readonly Entry[],
+  listEntriesOf: (pass: Pass<Raw>) => readonly Entry[],
 ): readonly Entry[] {
   const { engine } = job;
-  const inLoop = findEntryInLoop(job, passes);
-  if (inLoop === undefined) return passes.flatMap(run);
-  if (inLoop.kind === 'item fails')
+  const brokenEntry = findEntryInLoop(job, passes);
+  if (brokenEntry === undefined) return passes.flatMap(listEntriesOf);
+  if (brokenEntry.kind === 'item fails')
     return passes.flatMap((pass) =>
-      pass.index === inLoop.pass.index
-        ? run(inLoop.pass).map((entry) => explainByEntry(entry, inLoop.fault))
-        : run(pass),
+      pass.index === brokenEntry.pass.index
+        ? listEntriesOf(brokenEntry.pass).map((entry) => explainByEntry(entry, brokenEntry.fault))
+        : listEntriesOf(pass),
     );
-  const failing = engine.evaluate(() => failLoop(job, doubts, inLoop.fault));
+  // From here on, the whole loop fails.
+  const loopFailure = engine.evaluate(() => failLoop(job, doubts, brokenEntry.fault));
   // A false condition has excused the failure, or our limits were exceeded. So the task is skipped, or runs as usual.
-  if (failing?.kind !== 'call') return failing ? [failing] : passes.flatMap(run);
-  if (!engine.isCompared) return [failing];
+  if (loopFailure?.kind !== 'call')
+    return loopFailure ? [loopFailure] : passes.flatMap(listEntriesOf);
+  if (!engine.isCompared) return [loopFailure];
   // A comparison still needs the arguments, since a run may give the missing name.
-  const entries = passes.flatMap(run);
+  const entries = passes.flatMap(listEntriesOf);
   const firstCall = entries.find(isCall);
-  if (firstCall === undefined) return [failing];
+  if (firstCall === undefined) return [loopFailure];
   return entries.map((entry) =>
-    entry === firstCall ? { ...firstCall, fault: failing.fault } : entry,
+    entry === firstCall ? { ...firstCall, fault: loopFailure.fault } : entry,
   );
 }
 
-/** After a loop has failed, Ansible evaluates the conditions without an item. It forgets the failure if one is false. */
+/**
+ * The entry for a loop that has failed. Ansible then evaluates the conditions without an item, and forgets the failure
+ * if one is false.
+ */
 function failLoop(job: Job, doubts: readonly Doubt[], fault: Fault): Entry | undefined {
   const scope = job.openScope(
     withItem(job, { kind: 'undefined', message: 'the loop has no item' }),
@@ -220,7 +236,10 @@ function decideDoubts(
   scope: TemplateScope,
   doubts: readonly Doubt[],
 ): readonly (OpenCondition & Doubt)[] | Doubt {
-  /** Whether a doubt holds. If only a run decides, this gives its inputs: all that it depends on. */
+  /**
+   * Whether a doubt holds. If only a run decides, this gives its inputs: all that it depends on. A doubt is a `when` of
+   * this task, a `when` of a step around it, or something else, such as an include that may lead elsewhere.
+   */
   const decide = ({ when, include }: Doubt): boolean | Inputs => {
     if (when?.step === step) return scopes.decide(scope, when.node);
     if (when) return scopes.decideAt({ step: when.step, host }, when.node);
@@ -235,33 +254,39 @@ function decideDoubts(
   return [...open.values()];
 }
 
+/** The entries of one pass: the reason why it is skipped, or its call and the files of it that were not rendered. */
 function runPass(job: Job, loop: Loop, pass: Pass<Raw>): readonly Entry[] {
   const { failure } = loop;
   const locals = new Map(pass.locals);
   const scope = job.openScope(locals);
-  const open = decideDoubts(job, scope, loop.doubts);
+  const openConditions = decideDoubts(job, scope, loop.doubts);
   // A single doubt, instead of a list, is one that does not hold.
-  if ('written' in open) return open.when ? skipFor(job, scope, open.when.node, false) : [];
+  if ('written' in openConditions)
+    return openConditions.when ? skipFor(job, scope, openConditions.when.node, false) : [];
   const loopFailure = failure && describeFailure(job, failure);
-  const conditions = [...open, ...describePass(pass, loop.inputs)];
-  // What Ansible meets before it has decided the task's own `when`. A pass with a `doubt` may not happen at all, as when
-  // the items are unknown, so nothing is held against its item.
+  const conditions = [...openConditions, ...describePass(pass, loop.inputs)];
+  // The failure that Ansible meets before it has decided the task's own `when`. A pass with a `doubt` may not happen at
+  // all, as when the items are unknown, so nothing is held against its item.
   const earlyFault =
     findUnknownModule(job.step) ??
-    findFailingLoop(job, loop, open) ??
-    (pass.doubt ? undefined : findFaultOfItem(job, scope, open));
-  const refusal = pass.doubt ? undefined : findRefusedCondition(job, scope);
-  const isListedOnlyIfFailing = onlySteers(job) && refusal === undefined;
+    findFailingLoop(job, loop, openConditions) ??
+    (pass.doubt ? undefined : findFaultOfItem(job, scope, openConditions));
+  // From ansible-core 2.19 on, a `when` that gives no boolean fails.
+  const nonBoolean = pass.doubt ? undefined : findRefusedCondition(job, scope);
+  const isListedOnlyIfFailing = onlySteers(job) && nonBoolean === undefined;
   if (isListedOnlyIfFailing && !earlyFault && !isWorthTrying(job, pass, conditions)) return [];
   const call = makeCall(job, {
     scope,
     locals,
     // A loop that fails has no items to be in doubt about.
-    conditions: earlyFault && failure ? open : conditions,
+    conditions: earlyFault && failure ? openConditions : conditions,
     loopFailure,
-    refusal,
+    refusal: nonBoolean,
     earlyFault,
-    listNeededNames: () => [...listSubjects(failure), ...listMissingInConditions(job, scope, open)],
+    listNeededNames: () => [
+      ...listSubjects(failure),
+      ...listMissingInConditions(job, scope, openConditions),
+    ],
   });
   if (isListedOnlyIfFailing && call.fault?.isCertain !== true) return [];
   return [{ ...call, notes: [...loop.notes, ...call.notes] }, ...listUnrendered(call)];

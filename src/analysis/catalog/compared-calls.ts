@@ -1,7 +1,13 @@
 /**
- * Prepares a call for `diff`, which compares the calls of two revisions. Equal arguments are not enough there: a call
- * may also differ through `failed_when`, through the variable that `debug` prints, or through what its *holes* depend
- * on, the parts that only a run knows. This file adds those inputs, and answers questions about them.
+ * Prepares a call of a module for `diff`, which compares the calls of two revisions. Equal text is not enough there:
+ *
+ *     - debug: {var: port}                        # changes with the value of `port`
+ *     - command: check
+ *       register: result
+ *       failed_when: result.rc > max_code         # changes with the value of `max_code`
+ *
+ * So `forComparison` adds such values to the *inputs* of the call, which are all that it has read. The other functions
+ * say what the *holes* of a call depend on, the parts of its texts that only a run knows.
  */
 import { once, oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
@@ -35,8 +41,8 @@ import { openResultScope, unknownResult } from './result-scope.js';
 import type { TaskJob } from './job.js';
 
 /**
- * Evaluates the conditions that a call has as code, such as `failed_when`, and adds its further inputs. `locals` has
- * the item of the loop.
+ * Evaluates the conditions that a call has as code, such as `failed_when`, and adds its further inputs. `job` is the
+ * task on one host, and `locals` has the item of the loop.
  */
 export function forComparison(job: TaskJob, locals: ReadonlyMap<string, Raw>, call: Call): Call {
   const { scopes, step } = job;
@@ -46,7 +52,7 @@ export function forComparison(job: TaskJob, locals: ReadonlyMap<string, Raw>, ca
    * Turns the conditions under a key into `true`, `false` or one hole, and records each in `checks`. The verdict of a
    * condition is a boolean, or else the list of inputs that it depends on.
    */
-  const readCode = (key: string, node: Node | undefined): Argument => {
+  const evaluateConditions = (key: string, node: Node | undefined): Argument => {
     const decided = itemsOf(node).map((condition) => ({
       written: fromWhen(condition, step).written,
       verdict: scopes.decide(scope(), condition),
@@ -67,17 +73,17 @@ export function forComparison(job: TaskJob, locals: ReadonlyMap<string, Raw>, ca
   const args = new Map(call.args);
   const keywords = new Map(call.keywords);
   for (const key of resultKeywords)
-    if (keywords.has(key)) keywords.set(key, readCode(key, nodeAt(step.node, key)));
+    if (keywords.has(key)) keywords.set(key, evaluateConditions(key, nodeAt(step.node, key)));
   const that = call.module === 'assert' ? nodeAt(step.task.args, 'that') : undefined;
-  if (that !== undefined) args.set('that', readCode('that', that));
-  const inputs = listReadNames(job, call).map((name) => scopes.traceName(scope(), name));
+  if (that !== undefined) args.set('that', evaluateConditions('that', that));
+  const inputsOfNames = listReadNames(job, call).map((name) => scopes.traceName(scope(), name));
   return {
     ...call,
     item: readItem(job, scope),
     args,
     keywords,
     checks,
-    inputs: [call.inputs, inputs, traceHandlerName(call)],
+    inputs: [call.inputs, inputsOfNames, traceHandlerName(call)],
   };
 }
 
@@ -86,12 +92,12 @@ export function forComparison(job: TaskJob, locals: ReadonlyMap<string, Raw>, ca
  * that we cannot evaluate may use it.
  */
 function listReadNames({ step }: TaskJob, call: Call): readonly string[] {
-  const shown = call.module === 'debug' ? textOfArgument(call.args.get('var')) : undefined;
-  const ofLoop = listLoopVariables(step.task);
-  return [shown ?? [], ofLoop.length > 0 && isOpaque(call) ? ofLoop : []].flat();
+  const printed = call.module === 'debug' ? textOfArgument(call.args.get('var')) : undefined;
+  const loopNames = listLoopVariables(step.task);
+  return [printed ?? [], loopNames.length > 0 && isOpaque(call) ? loopNames : []].flat();
 }
 
-/** A computed name decides which tasks notify a handler. */
+/** The inputs of a handler's name, if that has a template. The name decides which tasks notify the handler. */
 function traceHandlerName({ step, name }: Call): Inputs {
   const isComputed = step.isHandler && isTemplated(stringAt(step.node, 'name') ?? '');
   return isComputed && name ? listLeaves(name).map(inputsOf) : [];
@@ -109,7 +115,7 @@ function readItem({ engine, step }: TaskJob, scope: () => TemplateScope): Argume
   return { kind: 'leaf', segments: [toValueSegment(name, value, inputs)] };
 }
 
-/** All that the holes and the open conditions of a call depend on. */
+/** All that the holes of a call depend on, and the conditions that only a run decides. */
 export function listOpenInputs({ args, keywords, conditions, files, inputs }: Call): Inputs {
   const ofHoles = (segments: readonly Segment[]): Inputs =>
     segments.filter((segment) => !('text' in segment)).map(inputsOfHole);
@@ -118,10 +124,11 @@ export function listOpenInputs({ args, keywords, conditions, files, inputs }: Ca
     conditions.map((condition) => condition.inputs),
     [...args.values(), ...keywords.values()].flatMap(listLeaves).map(ofHoles),
     files.map(({ content }) => {
-      const shown = withHoles(content);
-      return 'segments' in shown
-        ? ofHoles(shown.segments)
-        : [shown.inputs, shown.kind === 'fails' ? anything : []];
+      const rendered = withHoles(content);
+      // A content without segments is missing or fails. A template that fails may read anything once it works.
+      return 'segments' in rendered
+        ? ofHoles(rendered.segments)
+        : [rendered.inputs, rendered.kind === 'fails' ? anything : []];
     }),
   ];
 }
@@ -133,8 +140,9 @@ export function missesFact(call: Call): boolean {
 
 const inputsOfHole = oncePerObject((segment: Segment) => inputsOf([segment]));
 
+/** Whether some input has the kind `anything`, which marks code that may read more than we have recorded. */
 export const readsAnything = createInputTest(({ kind }) => kind === 'anything');
-/** `anything` is the one input of its kind that may read every variable. The others read files, or pick some names. */
+/** Of that kind, only the constant `anything` may read every variable. The others read files, or pick some names. */
 const readsAnyVariable = createInputTest((input) => input === anything);
 const picksVariables = createInputTest(isPicking);
 

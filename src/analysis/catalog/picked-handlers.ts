@@ -1,7 +1,15 @@
 /**
  * Finds out which handlers a `notify` reaches, by their `name` or by a topic in their `listen`. Of several with one
  * name, Ansible picks that of the last block, and within a block the first. Handlers that stand side by side in a list
- * form one block.
+ * form one block:
+ *
+ *     handlers:
+ *       - {name: restart, command: a}    # `notify: restart` runs this one
+ *       - {name: restart, command: b}
+ *
+ * A `Step` is a task or handler at its place in the run of a play, and its `time` is its position there. A role that is
+ * used twice has two steps for each handler. The functions from `findCounterparts` on tell whether it matters which of
+ * those Ansible picks.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -29,8 +37,9 @@ export function findHandler(step: Step): Step | undefined {
 }
 
 /**
- * The use of a role that a handler comes from. Undefined for the handlers of the play itself. The first condition of a
- * step is that of its play. In a handler, the second says when it runs and where it comes from.
+ * The use of a role that a handler comes from. Undefined for the handlers of the play itself. `scope.conditions` lists
+ * what must hold for a step to run, outermost first. Index 0 is the play. In a handler, index 1 says when it runs and
+ * where it comes from.
  */
 export function loadOf({ scope }: Step): HandlerLoad | undefined {
   return scope.conditions[1]?.load;
@@ -84,7 +93,7 @@ export function isNamed(handler: Step, name: string, notified: readonly string[]
 }
 
 interface HandlerFacts {
-  /** It may have holes. */
+  /** The evaluated name, with `⟦…⟧` for each part that only a run knows. */
   readonly nameOf: (handler: Step) => string;
   /** Whether the play certainly has the handlers of this use of a role, once the task at this time has run. */
   readonly isLoaded: (role: Step, time: number) => boolean;
@@ -94,8 +103,8 @@ interface HandlerFacts {
  * Gives the handlers that a notified name may reach, Ansible's first choice first. Each maps to true if no other may
  * take its place.
  *
- * `time` is that of the notifying task. The oldest versions choose then, and the newer ones choose at the flush, among
- * all handlers that are loaded by then.
+ * `time` is that of the notifying task. The oldest versions of ansible-core choose then. The newer ones choose when the
+ * handlers run (the *flush*), among all that are loaded by then.
  */
 type Picker = (notified: string, time: number) => ReadonlyMap<Step, boolean>;
 
@@ -108,9 +117,9 @@ export function createPicker(handlers: readonly Step[], facts: HandlerFacts): Pi
   return (notified, time) => {
     const wanted = toTemplate(notified);
     const picked = new Map<Step, boolean>();
-    // The names of the handlers that were reached so far, by their name and by a topic.
-    const names = new Set<string>();
-    const listeners = new Set<string>();
+    // The names of the handlers that were reached so far by their name, and of those that were reached by a topic.
+    const reachedNames = new Set<string>();
+    const listenerNames = new Set<string>();
     /** The first handler that certainly has the name, and certainly is loaded. It hides those after it. */
     let winner: Step | undefined;
     for (const { handler, name } of ranked) {
@@ -119,17 +128,18 @@ export function createPicker(handlers: readonly Step[], facts: HandlerFacts): Pi
       const mayStillWin =
         winner === undefined || (load?.isForOldCore && winner.node === handler.node);
       if (mayStillWin && name !== '' && fits(handler, name, wanted)) {
-        // A handler is sure unless a better one of the same fixed name may be loaded too.
-        picked.set(handler, !names.has(name) || isTemplated(name));
-        names.add(name);
+        // The handler maps to true unless one of the same fixed name ranks higher, and may be loaded too.
+        picked.set(handler, !reachedNames.has(name) || isTemplated(name));
+        reachedNames.add(name);
+        // The handlers of the play are always loaded. Those of an included role are loaded from the time `since` on.
         const isLoaded =
           load === undefined || (load.since < time && facts.isLoaded(load.role, time));
         if (isLoaded && !isTemplated(name) && !isTemplated(wanted)) winner ??= handler;
       }
       // The oldest versions run every listener, and the newer ones only the first of each name.
       if (!listTopics(handler).some((topic) => fits(handler, topic, wanted))) continue;
-      picked.set(handler, picked.get(handler) === true || !listeners.has(name));
-      if (name !== '' && !isTemplated(name)) listeners.add(name);
+      picked.set(handler, picked.get(handler) === true || !listenerNames.has(name));
+      if (name !== '' && !isTemplated(name)) listenerNames.add(name);
     }
     return picked;
   };
@@ -138,14 +148,14 @@ export function createPicker(handlers: readonly Step[], facts: HandlerFacts): Pi
 /** Splits handlers into the blocks that Ansible makes of them. A new one starts with each file and each `block`. */
 function listBlocks(handlers: readonly Step[]): readonly (readonly Step[])[] {
   const blocks: Step[][] = [];
-  let last: readonly unknown[] = [];
+  let previousOwners: readonly unknown[] = [];
   for (const handler of handlers) {
     const outermost = listChain(handler).find(({ isHandler, task }) => isHandler && task);
     // What the handlers of one block share: the condition of their list or file, and their outermost `block`.
     const owners = [handler.scope.conditions[1], outermost?.task?.blocks[0]];
-    if (owners.some((owner, index) => owner !== last[index])) blocks.push([]);
+    if (owners.some((owner, index) => owner !== previousOwners[index])) blocks.push([]);
     blocks.at(-1)?.push(handler);
-    last = owners;
+    previousOwners = owners;
   }
   return blocks;
 }
@@ -155,21 +165,21 @@ function listBlocks(handlers: readonly Step[]): readonly (readonly Step[])[] {
  * it does not matter which Ansible picks. A handler that may run for each use has no such counterpart.
  */
 export function findCounterparts(steps: readonly Step[]): ReadonlyMap<Step, Step> {
-  const byHandler = groupedBy(steps, findHandler);
+  const stepsByHandler = groupedBy(steps, findHandler);
   /** A handler with `listen` may run once for each use that Ansible tells apart, so such uses get different keys. */
   const keyOf = (handler: Step): string =>
     listTopics(handler).length > 0 && handler.use ? describeCachedRole(handler.use) : '';
-  const namedInRoles = [...byHandler.keys()].filter(
+  const namedInRoles = [...stepsByHandler.keys()].filter(
     (handler) => loadOf(handler) !== undefined && writtenName(handler) !== '',
   );
   const counterparts = new Map<Step, Step>();
   // `uses` are the steps of one written handler, one for each use of its role.
   for (const uses of groupedBy(namedInRoles, ({ node }) => node).values())
-    for (const alike of uses.length < 2 ? [] : groupedBy(uses, keyOf).values()) {
-      const last = byHandler.get(alike.at(-1) ?? alike[0]);
-      for (const handler of alike.slice(0, -1))
-        for (const [index, step] of byHandler.get(handler)?.entries() ?? []) {
-          const counterpart = last?.[index];
+    for (const equalUses of uses.length < 2 ? [] : groupedBy(uses, keyOf).values()) {
+      const stepsOfLastUse = stepsByHandler.get(equalUses.at(-1) ?? equalUses[0]);
+      for (const handler of equalUses.slice(0, -1))
+        for (const [index, step] of stepsByHandler.get(handler)?.entries() ?? []) {
+          const counterpart = stepsOfLastUse?.[index];
           if (counterpart?.node === step.node) counterparts.set(step, counterpart);
         }
     }
@@ -195,10 +205,10 @@ export function isCoveredBy(entries: readonly Entry[], coveringEntries: readonly
 
 /** A text that is equal for equal values. An unknown part counts by its code and by what that reads. */
 function describeLeaf(segments: readonly Segment[]): string {
-  const open = segments.filter((segment) => !('text' in segment));
+  const holes = segments.filter((segment) => !('text' in segment));
   return JSON.stringify([
     segments.map((segment) => ('text' in segment ? segment.text : nameOf([segment]))).join(''),
-    listInputs(inputsOf(open)).map(({ name, text }) => [name, text]),
+    listInputs(inputsOf(holes)).map(({ name, text }) => [name, text]),
   ]);
 }
 

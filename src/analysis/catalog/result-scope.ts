@@ -1,6 +1,9 @@
 /**
- * The conditions that Ansible evaluates with the result of a call, such as `failed_when`, and the variables that they
- * see.
+ * Lists the conditions that Ansible evaluates after a module has run, and gives the variables that they see:
+ *
+ *     - command: check
+ *       register: result
+ *       failed_when: result.rc > max_code    # `max_code` is looked up as usual, and `result` is unknown
  */
 import { stopAt, type Raw } from '../../formats/jinja/expressions.js';
 import { decisive } from '../../formats/jinja/template-files.js';
@@ -16,11 +19,16 @@ import type { Node } from '../../formats/yaml/node.js';
 
 export const unknownResult = unknownFor('result', 'it is the result of the task');
 
-/** `locals` has the item of the loop. What the task registers is not known. */
+/**
+ * The variables of a task on one host, in which the names that it registers are unknown. `locals` has the item of the
+ * loop.
+ */
 export function openResultScope(
   { engine, step, openScope }: TaskJob,
   locals: ReadonlyMap<string, Raw>,
 ): TemplateScope {
+  // The function runs whenever an expression reads the result. It records that the expression depends on the task's own
+  // result, so that `diff` can compare it, and ends the evaluation as unknown.
   const result = deferred(() => {
     engine.note(decisive('', 'its own result'));
     return stopAt(unknownResult);

@@ -1,7 +1,13 @@
 /**
- * Makes the `Unknown` entries of the catalog. Each stands for a *gap*: a role or file that could not be read, or a
- * limit that was exceeded. It is placed at the step that needs it. An encrypted file of variables gets no entry, since
- * it is assumed to override nothing.
+ * The catalog lists what a play does on a host. This file makes its `Unknown` entries, which mark the places where that
+ * list is incomplete:
+ *
+ *     - include_role: {name: vendor.firewall}    # Unknown: the role `vendor.firewall` is not installed
+ *
+ * Each entry holds a `Gap`, the note on a role or file that could not be read or on a limit that was exceeded. It is
+ * placed at the *step* that needs it: a task, the start of a play, role or file, or the end of a play. Some gaps were
+ * already noted by the *interpreter*, which has followed the plays before, and the others are found here.
+ * An encrypted file of variables gets no entry, since it is assumed to override nothing.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { anything } from '../../formats/jinja/template-files.js';
@@ -40,8 +46,8 @@ export function listLongPlay(step: Step, steps: readonly Step[]): readonly Unkno
 }
 
 /**
- * The entry for a loop with more items than we follow. Without `passes`, those of the interpreter of plays count, which
- * has a lower limit.
+ * The entry for a loop with more items than we follow. `passes` are its iterations, of which the first has a `limit` in
+ * that case. Without `passes`, the iterations are listed as the interpreter does it, whose limit is lower.
  */
 export function listLongLoop(
   step: TaskStep,
@@ -71,9 +77,11 @@ export function listUnrendered({ step, span, files }: Call): readonly Unknown[] 
         step,
       );
     if (content.kind === 'missing') return note('missing-file', content.message);
+    // The template fails. That makes the content unknown only if our own limits are the reason.
     if (!('segments' in content))
       return content.isLimited === true ? note('limit', content.message) : [];
     if (content.kind === 'not rendered') return note('templated', nameOf(content.segments, String));
+    // A copied file that could not be read is one hole, which may depend on anything.
     const [hole] = content.kind === 'copy' ? content.segments : [];
     return hole?.kind === 'hole' && hole.inputs.includes(anything)
       ? note('invalid', `\`${hole.written}\` is not read, since ${hole.unknown.reason}`)
@@ -84,14 +92,14 @@ export function listUnrendered({ step, span, files }: Call): readonly Unknown[] 
 /** The roles and files that the interpreter has missed at a step, or just before it. */
 export function listMissed(step: Step, host: string): readonly Unknown[] {
   const { steps, interpreter } = step.run;
-  // A file that is parsed only on demand has steps outside `run.steps`. They repeat the time of a step in that list, and
-  // only that one gets the gaps of the time.
-  const isInTrace = steps[indexAt(step.run, step.time)] === step;
-  const writes = isInTrace
+  // Gaps are filed under the `time` of a step, which is its position in the playbook. The steps of a file that is
+  // parsed only on demand are not in `run.steps`, and repeat the time of a step that is. Only the latter gets the gaps.
+  const isInRunSteps = steps[indexAt(step.run, step.time)] === step;
+  const notedGaps = isInRunSteps
     ? (interpreter.keep(step.run, listMissed, () => indexGaps(step.run)).get(step.time) ?? [])
     : [];
-  return writes.flatMap((write) =>
-    mayMeetGap(write, host) ? toUnknown(write.gap, write.step) : [],
+  return notedGaps.flatMap((noted) =>
+    mayMeetGap(noted, host) ? toUnknown(noted.gap, noted.step) : [],
   );
 }
 
@@ -108,7 +116,7 @@ export function indexGaps({
     /^(?:invalid|encrypted)$/.test(gap.kind) &&
     !liesIn(interpreter.project, gap.span.source.path, 'meta');
   return groupedBy(
-    gaps.filter((write) => !isNotedAtLoad(write) && !isOurs(write.gap.name)),
+    gaps.filter((noted) => !isNotedAtLoad(noted) && !isOurs(noted.gap.name)),
     ({ time, step }) => time ?? step.time,
   );
 }
@@ -120,16 +128,16 @@ export function indexGaps({
 export function mayMeetGap({ gap, step, isMetBy }: GapWrite, host: string): boolean {
   if (!isMetBy(host) || step.hasEnded?.(host) === 'yes' || isAbsentOption(gap, step, host))
     return false;
+  // For an include, `isMetBy` has already judged the `when`.
   if (step.task?.action.startsWith('include') === true) return true;
   const variables = variablesAt({ step, host });
-  // For these variables, an unset name is unknown instead of undefined.
-  const cautious = variables.overlay((name) =>
+  const withUnsetAsUnknown = variables.overlay((name) =>
     variables.read(name) === notSet ? unknownValue('input', gap.span) : undefined,
   );
   // The span of a missing role may be its entry in `roles` or `dependencies`, which can have a `when`.
-  const entry = gap.isRole === true && 'kind' in gap.span ? (gap.span as Node) : undefined;
-  return !listWhens({ scope: step.scope, node: entry }).some(
-    (node) => cautious.decide(node) === 'no',
+  const roleEntry = gap.isRole === true && 'kind' in gap.span ? (gap.span as Node) : undefined;
+  return !listWhens({ scope: step.scope, node: roleEntry }).some(
+    (node) => withUnsetAsUnknown.decide(node) === 'no',
   );
 }
 
@@ -190,14 +198,16 @@ export function listVarsGaps(step: Step, host: string): readonly Gap[] {
     return [...ofInventory, ...gapsOf(listVarsFiles({ step, host }, allNames))];
   }
   if (step.task?.action !== 'include_vars') return [];
-  // The task may have one record for the files that it has found, and one for those that it has not.
-  return [state.loaded.find(allNames), state.unread].flatMap((writes) => {
-    const stacks =
-      findWriteOf(step, writes)
+  // The interpreter keeps two lists of records for `include_vars`: of the files that were found, and of those that were
+  // not. This task may be in both.
+  return [state.loaded.find(allNames), state.unread].flatMap((records) => {
+    const fileSets =
+      findWriteOf(step, records)
         ?.effects(host)
         .map(({ change }) => change) ?? [];
-    // A stack is a set of files. One with `giveUp` has the many candidates of a computed name, and is not parsed.
-    return stacks.flatMap((stack) => (stack.giveUp ? [] : gapsOf(stack(allNames))));
+    // A set with `giveUp` has the many candidates of a computed name, and is not parsed. Any other is a function that
+    // gives the maps of variables in its files.
+    return fileSets.flatMap((fileSet) => (fileSet.giveUp ? [] : gapsOf(fileSet(allNames))));
   });
 }
 

@@ -1,10 +1,13 @@
 /**
- * Finds the *namers* of a path: the places in other files that may name it, as the `src` of a task, in a lookup, in the
- * `include` of a template, or in the value of a variable. No file is parsed, and a templated name counts if it could
- * fit.
+ * Answers "which other files may name this file?". Each place that may do so is a `Namer`: the `src` of a task, a
+ * lookup, the `include` of a template, or the value of a variable. No file is parsed, and a templated name counts if it
+ * could fit. The file `files/keys/ann.pub` may have namers of two sorts:
  *
- *     src: keys/{{ item }}.pub    a *source*: the key says that it names a file, and in which subfolders
- *     motd_file: motd.txt         a *mere word*: any other value, which a variable may pass on to a task
+ *     src: keys/{{ item }}.pub    a *source*: its key says that it names a file, and in which subfolders
+ *     admin_key: keys/ann.pub     a *mere word*: any other value, which a variable may pass on to a task
+ *
+ * In the code, a name has a `path`, in which the character `wildcard` stands for each template. A source also has
+ * `folders`, the subfolders in which Ansible looks for it. A mere word has none.
  */
 import { basename, dirname, sep } from 'node:path';
 import { memo, oncePerObject, once, oncePerKey } from '../../base/data/memo.js';
@@ -68,19 +71,21 @@ export function openNamers(
 ): (path: string) => readonly Namer[] {
   const searches = once(() => {
     const searchedFiles = listSearchedFiles(all, root);
-    const searched = new Set(searchedFiles);
-    const others = [...new Set(listLoaded())].filter((path) => !searched.has(path));
+    const searchedSet = new Set(searchedFiles);
+    const onlyLoaded = [...new Set(listLoaded())].filter((path) => !searchedSet.has(path));
     // All environments of a project share the first search.
     return [
-      all.keep(openNamers, root, () => indexNamers(all, root, searchedFiles)),
-      indexNamers(all, root, others),
+      all.keep(openNamers, root, () => createSearch(all, root, searchedFiles)),
+      createSearch(all, root, onlyLoaded),
     ];
   });
-  const searchNear = oncePerKey((folder) =>
-    indexNamers(all, root, listTemplatesAround(all, root, folder)),
+  const searchTemplatesAround = oncePerKey((folder) =>
+    createSearch(all, root, listTemplatesAround(all, root, folder)),
   );
   return oncePerKey((path) =>
-    [...searches(), searchNear(dirname(path))].flatMap((search) => search(path, originsOf)),
+    [...searches(), searchTemplatesAround(dirname(path))].flatMap((search) =>
+      search(path, originsOf),
+    ),
   );
 }
 
@@ -104,11 +109,12 @@ export function listSearchedFiles(all: Files, root: string): readonly string[] {
   });
 }
 
+/** Matches the start of a statement such as `{% include 'header' %}`. */
 const includesTemplate = /\{%[-+]?\s*(?:include|import|from|extends)\b/;
 
 /**
- * The files at or above a folder that include other templates, and that `listSearchedFiles` misses because of their ending. A
- * template can have any name, and finds what it includes below its own folder.
+ * The files at or above a folder that include other templates, and that `listSearchedFiles` misses because of their
+ * ending. A template can have any name, and finds what it includes below its own folder.
  */
 function listTemplatesAround(all: Files, root: string, folder: string): readonly string[] {
   const { system } = all;
@@ -142,10 +148,7 @@ interface NameIndex {
   readonly climbing: ReadonlySet<string>;
 }
 
-/**
- * Indexes the names that these files have. In a name, `wildcard` stands for a template, and `folders` are the subfolders
- * in which Ansible looks for a source. A name without `folders` is a mere word, which needs fixed text to count.
- */
+/** Indexes the names in these files. A mere word counts only if it has fixed text beside its extension. */
 function indexNames(all: Files, root: string, searchedFiles: readonly string[]): NameIndex {
   const literal = new Map<string, WrittenName[]>();
   const templated = new Map<string, WrittenName[]>();
@@ -170,25 +173,15 @@ function indexNames(all: Files, root: string, searchedFiles: readonly string[]):
  * Returns a search among the names in the files `searchedFiles`. `root` is the folder of the project. The search first
  * picks the names whose last part fits the file or a folder above it, and then tests whether each can lead there.
  */
-function indexNamers(all: Files, root: string, searchedFiles: readonly string[]): NamerSearch {
+function createSearch(all: Files, root: string, searchedFiles: readonly string[]): NamerSearch {
   const { literal, templated, climbing } = indexNames(all, root, searchedFiles);
   const project = { files: all, root };
-  const listCandidates = oncePerKey((name) => [
-    ...(literal.get(name) ?? []),
+  const listCandidates = oncePerKey((baseName) => [
+    ...(literal.get(baseName) ?? []),
     ...[...templated].flatMap(([last, names]) =>
-      fitsPattern(last.split(wildcard), name) ? names : [],
+      fitsPattern(last.split(wildcard), baseName) ? names : [],
     ),
   ]);
-  const isMereWord = (path: string): boolean =>
-    literal.get(basename(path))?.some(({ folders }) => folders === undefined) === true;
-  // The source `{{ folder }}/{{ file }}` may give a path whose folder and file are both mere words somewhere.
-  const mayBeJoined = ({ path, folders }: WrittenName, target: string): boolean =>
-    folders !== undefined &&
-    path === `${wildcard}/${wildcard}` &&
-    dirname(target) !== root &&
-    !classifyPath(project, target).isInRoles &&
-    findVarsParent(project, target) === undefined &&
-    [target, dirname(target)].every(isMereWord);
   // Caches, for each name, the test for the paths that it may lead to.
   const testsByFinder = oncePerObject((originsOf: OriginFinder) =>
     oncePerObject((name: WrittenName) => {
@@ -197,7 +190,7 @@ function indexNamers(all: Files, root: string, searchedFiles: readonly string[])
     }),
   );
   return (path, originsOf) => {
-    const testOf = testsByFinder(originsOf);
+    const pathTestOf = testsByFinder(originsOf);
     // A template in a source may give a word such as `../other/ann`, which leads out of the folder of that source.
     const climbingWords = [...climbing].filter((word) => mayClimbTo(word, path));
     const climbsHere = (name: WrittenName): boolean =>
@@ -205,36 +198,62 @@ function indexNamers(all: Files, root: string, searchedFiles: readonly string[])
         testForName(filled, root, originsOf(name.file))(path),
       );
     // A name may lead to the file itself, or to a folder above it.
-    const targets = pathAndParents(path).filter((target) => target.startsWith(root + sep));
+    const fileAndFolders = pathAndParents(path).filter((target) => target.startsWith(root + sep));
     const leadsTo = (name: WrittenName, target: string): boolean =>
       target === path
-        ? testOf(name)(path) || mayBeJoined(name, path) || climbsHere(name)
-        : mayNameFolder(name) && testOf(name)(target);
+        ? pathTestOf(name)(path) ||
+          mayJoinTwoWords(project, literal, name, path) ||
+          climbsHere(name)
+        : mayNameFolder(name) && pathTestOf(name)(target);
     // A source that ends in a template, such as `src: "{{ folder }}/{{ name }}"`, hardly copies a file of tasks. It
-    // counts for such a file only if its own test passes, or if it or a climbing word names a folder such as `tasks`.
+    // counts for such a file only if it fits the path directly, or if it or a word with `../` names a folder such as
+    // `tasks`.
     const isFarFetched = (name: WrittenName): boolean =>
       readsText(name) &&
       basename(name.path) === wildcard &&
       liesIn(project, path, 'tasks', 'handlers', 'meta') &&
       ![name.path, ...climbingWords].some((word) => /\/(?:tasks|handlers|meta)\b/.test(word)) &&
-      !targets.some(testOf(name));
-    // `include_tasks: "{{ os }}.yml"` fits `galaxy.yml` too, but a file with keys at its top is no list of tasks.
-    const includesMap = ({ folders, path: name }: WrittenName): boolean =>
-      folders?.join() === 'tasks' &&
-      name.includes(wildcard) &&
-      /^\w+:/m.test(readSource(all, path)?.text ?? '');
-    return targets
+      !fileAndFolders.some(pathTestOf(name));
+    return fileAndFolders
       .flatMap((target) =>
         listCandidates(basename(target)).filter(
           (name) =>
             name.file !== path &&
             leadsTo(name, target) &&
             !isFarFetched(name) &&
-            !includesMap(name),
+            !wouldIncludeMap(all, name, path),
         ),
       )
       .map((name) => toNamer(name, path));
   };
+}
+
+/** Whether a source like `{{ folder }}/{{ file }}` may give a path whose folder and file are both mere words. */
+function mayJoinTwoWords(
+  project: ProjectPlace,
+  literal: NameIndex['literal'],
+  { path, folders }: WrittenName,
+  target: string,
+): boolean {
+  const isMereWord = (part: string): boolean =>
+    literal.get(basename(part))?.some((name) => name.folders === undefined) === true;
+  return (
+    folders !== undefined &&
+    path === `${wildcard}/${wildcard}` &&
+    dirname(target) !== project.root &&
+    !classifyPath(project, target).isInRoles &&
+    findVarsParent(project, target) === undefined &&
+    [target, dirname(target)].every(isMereWord)
+  );
+}
+
+/** `include_tasks: "{{ os }}.yml"` fits `galaxy.yml` too, but a file with keys at its top is no list of tasks. */
+function wouldIncludeMap(all: Files, { folders, path }: WrittenName, target: string): boolean {
+  return (
+    folders?.join() === 'tasks' &&
+    path.includes(wildcard) &&
+    /^\w+:/m.test(readSource(all, target)?.text ?? '')
+  );
 }
 
 /** Whether a name is that of a file to copy or render. */

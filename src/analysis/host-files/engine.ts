@@ -1,7 +1,13 @@
 /**
- * The *engine* renders the templates of tasks. It joins the evaluator of variables (`../templates/`) with the Jinja
- * renderer of files, which leaves a hole for each part that only a run knows. It also records the *inputs* of each
- * expression: the values, files and unset names that it has read.
+ * The *engine* renders the templates of tasks. A part that only a run knows becomes a *hole*, so with `port: 80`, the
+ * text `{{ port }} on {{ ansible_fqdn }}` gives `80 on ⟦ansible_fqdn⟧`. The engine also records the *inputs* of each
+ * expression, which are the values, files and unset names that it has read.
+ *
+ * `createEngine` wires four parts together:
+ * - the evaluator (`../templates/`) gives the values of variables;
+ * - the file interpreter (`formats/jinja/`) runs the Jinja of a file, and leaves the holes;
+ * - the `Watcher` below keeps track of the expression that is being evaluated, and collects notes on its result;
+ * - the `Recorder` below adds each read to the inputs of that expression.
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import { isRedacted } from '../../base/secrecy/secrecy.js';
@@ -44,15 +50,17 @@ import type { Input, Inputs, Segment } from './model.js';
 import { effortOf, type Effort } from './effort.js';
 import { findFactName } from '../templates/fact-keys.js';
 
-/** Its functions that evaluate Jinja work only inside a call of `evaluate`. */
+/** The functions of an engine that evaluate Jinja work only inside a call of `evaluate`. */
 export interface Engine
   extends
     Pick<Evaluator, 'openScope' | 'scopeInHostvars' | 'isWritten'>,
     Pick<Watcher, 'observe' | 'leniently'>,
     Pick<Recorder, 'inputs' | 'note' | 'noteUnset' | 'findOwner'> {
+  /** The version and settings of the installed Ansible. */
   readonly controller: Controller;
   /** True if the installed ansible-core is older than 2.19. */
   readonly isOldCore: boolean;
+  /** Counts the expressions and reads so far. */
   readonly effort: Effort;
   /** True if holes get all their inputs, so that they can be compared. */
   readonly isCompared: boolean;
@@ -113,16 +121,17 @@ interface EngineOptions extends SecretOptions {
   readonly isCompared?: boolean | undefined;
 }
 
-/** Takes the `texts` of some files. A file is parsed once for both sides of a comparison, and for all edits. */
+/** The cache of parsed templates. Its key, `texts`, is shared by both sides of a comparison and by all edits. */
 const parsedFilesOf = oncePerObject((_texts: object): ParsedFiles => new Map());
 
-/** All its evaluations share their limits. */
+/** All evaluations of one engine share the limits on work. */
 export function createEngine(plays: Interpreter, options: EngineOptions): Engine {
   const { project, hosts } = plays;
   const { controller } = options;
   const isOldCore = controller.oldCore !== undefined;
   const { texts } = project.files.all;
   const effort = effortOf(project);
+  // The evaluator needs these two, and they need its stack. So they get functions that reach it once it exists.
   const watcher = createWatcher(() => stack, controller, effort);
   const recorder = createRecorder(() => evaluator.parts, effort);
 
@@ -148,7 +157,7 @@ export function createEngine(plays: Interpreter, options: EngineOptions): Engine
   );
   const { convert, lookUp, finish, stack, parse } = evaluator.parts;
   /** What the renderer needs to look up the variables and files of a scope. */
-  const surround = (scope: TemplateScope, given?: Raw): Surroundings => ({
+  const surroundingsOf = (scope: TemplateScope, given?: Raw): Surroundings => ({
     lookUp: (name) => (name === givenName ? given : lookUp(scope, name)),
     finder: finderOf(stack, scope),
   });
@@ -165,12 +174,14 @@ export function createEngine(plays: Interpreter, options: EngineOptions): Engine
     parseOutput: (text) => findOutput(parse(text)),
     listItems: (scope, plugin, terms) =>
       interpreter.listItems(plugin, terms, finderOf(stack, scope)),
-    capture: (scope, expression, given) => interpreter.capture(expression, surround(scope, given)),
-    render: (scope, file, use) => interpreter.renderFile(file, use, surround(scope)),
+    capture: (scope, expression, given) =>
+      interpreter.capture(expression, surroundingsOf(scope, given)),
+    render: (scope, file, use) => interpreter.renderFile(file, use, surroundingsOf(scope)),
     renderText: (scope, text, given) =>
-      interpreter.renderFile({ name: '', text }, 'argument', surround(scope, given)),
+      interpreter.renderFile({ name: '', text }, 'argument', surroundingsOf(scope, given)),
     evaluate<T>(action: () => T) {
       let result: T | undefined;
+      // `finish` runs a function under the limits on work, and wants a Jinja value from it, which is not used here.
       finish(nowhere, () => {
         result = action();
         return null;
@@ -198,8 +209,9 @@ interface Watcher extends Required<Pick<FileHost, 'watch' | 'shareLoop'>> {
 const readsSecret: Input = { kind: 'secret', name: '', text: '' };
 
 /**
- * Gives each expression of a file a *frame* of its own, the record of what it reads (`../templates/frames.ts`). It also
- * collects the *notes* of all expressions, which say why a real run may get another result.
+ * `watch` runs one expression of a file with a *frame* of its own on the stack, which is the record of what it reads
+ * (`../templates/frames.ts`). `observe` collects the *notes* of all expressions in an action, which say why a real run
+ * may get another result.
  */
 function createWatcher(getStack: () => Frame[], { oldCore }: Controller, effort: Effort): Watcher {
   let observed: Observed | undefined;
@@ -214,26 +226,27 @@ function createWatcher(getStack: () => Frame[], { oldCore }: Controller, effort:
       observed = outer;
     }
   };
-  /** A loop over `hostvars` often gives the same text in the files of all hosts. */
-  const loops = oncePerObject(
+  /** A loop over `hostvars` often gives the same text in the files of all hosts, so `shareLoop` caches that text. */
+  const renderedLoops = oncePerObject(
     (_hostvars: object) => new Map<object, Observed & { readonly result: readonly Segment[] }>(),
   );
   return {
     observe,
     shareLoop(loop, hostvars, render) {
-      const shared = loops(hostvars).get(loop) ?? observe(render);
-      if (shared.excused.size === 0) loops(hostvars).set(loop, shared);
+      const shared = renderedLoops(hostvars).get(loop) ?? observe(render);
+      // A text in which `leniently` has made holes is not cached, since it would fail outside of `leniently`.
+      if (shared.excused.size === 0) renderedLoops(hostvars).set(loop, shared);
       for (const name of shared.excused) observed?.excused.add(name);
       for (const [text, note] of shared.notes) observed?.notes.set(text, note);
       return shared.result;
     },
     leniently(action) {
-      const before = isLenient;
+      const wasLenient = isLenient;
       isLenient = true;
       try {
         return action();
       } finally {
-        isLenient = before;
+        isLenient = wasLenient;
       }
     },
     excuseLeniently(name) {
@@ -251,10 +264,11 @@ function createWatcher(getStack: () => Frame[], { oldCore }: Controller, effort:
       } finally {
         stack.length = depth;
       }
-      // Of all notes in the frame, only two sorts are passed on: on an order that the result depends on, and on an old
-      // core.
-      const ofOrder = node ? listOrderNotes(node, frame.notes) : [];
-      const notes = oldCore && frame.readsDiffering ? addOldCoreNote(ofOrder, oldCore) : ofOrder;
+      // Only two sorts of notes are passed on: that the result depends on an order which differs between runs, and that
+      // the installed core is older than 2.19 and may give another result.
+      const orderNotes = node ? listOrderNotes(node, frame.notes) : [];
+      const notes =
+        oldCore && frame.readsDiffering ? addOldCoreNote(orderNotes, oldCore) : orderNotes;
       for (const note of notes) observed?.notes.set(note.text, note);
       if (frame.isSecret || frame.readsHidden || frame.hasPassword) addInput(frame, readsSecret);
       return frame.inputs ?? [];
@@ -276,8 +290,8 @@ interface Recorder extends Pick<FileHost, 'inputs' | 'findLastTemplate'> {
 }
 
 function createRecorder(parts: () => Evaluator['parts'], effort: Effort): Recorder {
-  const current = (): Frame => innermost(parts().stack);
-  const inputs: Recorder['inputs'] = () => (current().inputs ??= []);
+  const currentFrame = (): Frame => innermost(parts().stack);
+  const inputs: Recorder['inputs'] = () => (currentFrame().inputs ??= []);
   // For the input of each unset name, the function that lists the unread files which may set it.
   const unreadOfUnset = new WeakMap<Input, () => Inputs>();
   // The text and scope of the template that each expression has read last. Undefined if it must stay hidden.
@@ -292,8 +306,9 @@ function createRecorder(parts: () => Evaluator['parts'], effort: Effort): Record
       effort.reads++;
       inputs().push(describeRead(node, path, scope !== undefined));
       if (scope === undefined || node.kind !== 'string') return;
+      // The value is a template, and is remembered for `findLastTemplate` and `findOwner`.
       const isHidden = isRedacted(node) || isPasswordName(path) || holdsUnlogged(node);
-      lastTemplates.set(current(), isHidden ? undefined : [node.value, scope]);
+      lastTemplates.set(currentFrame(), isHidden ? undefined : [node.value, scope]);
       // The parser may change the text, such as its line ends.
       const parsed = parts().parse(node.value);
       if (parsed.obstacle || owners.get(parsed.template.text)?.isSecret === true) return;
@@ -304,7 +319,7 @@ function createRecorder(parts: () => Evaluator['parts'], effort: Effort): Record
       });
     },
     findLastTemplate() {
-      const [text = '', scope] = lastTemplates.get(current()) ?? [];
+      const [text = '', scope] = lastTemplates.get(currentFrame()) ?? [];
       const { parse, lookUp, stack } = parts();
       const parsed = parse(text);
       if (scope === undefined || parsed.obstacle) return undefined;

@@ -1,9 +1,11 @@
 /**
- * The types for a file that a play or a service writes on a host, and for the arguments of a task.
+ * The types for a file that a play or a service writes on a host, and for the arguments of a task, with small functions
+ * that build and inspect them. A *config* is a file that a service of the inventory declares.
  *
  * A rendered text is a list of *segments*: fixed text, the values of expressions, and *holes* for what only a run
  * knows. So `port {{ 80 }} on {{ ansible_fqdn }}` is shown as `port 80 on ⟦ansible_fqdn⟧`. The *inputs* of a segment
- * are all that its code has read. They tell whether it may be a secret, and whether two holes are equal.
+ * are the values and files that its code has read. They tell whether it may be a secret, and whether two holes are
+ * equal.
  */
 import type { Doubt } from '../plays/open-conditions.js';
 import type { Span } from '../../base/source/source.js';
@@ -43,15 +45,19 @@ export interface FileWrite {
   readonly isUnlogged?: boolean;
   /** True for a config that is a secret as a whole. */
   readonly isSensitive?: boolean;
-  /** The files that it has read. */
+  /** The files that were read to make it. */
   readonly used: ReadonlySet<string>;
   /** What the holes of its destination depend on. */
   readonly inputs: Inputs;
 }
 
 /**
- * The content of a file, or why there is none. `text` is a rendered template or argument, `copy` has the bytes of one
- * file, and `not rendered` is one hole. No message quotes a value.
+ * The content of a file, or why there is none. No message quotes a value.
+ * - `text`: a rendered template or argument.
+ * - `copy`: the bytes of one file.
+ * - `not rendered`: one hole that stands for the whole content.
+ * - `fails`: the template cannot be rendered.
+ * - `missing`: the source was not found.
  */
 export type Content =
   | {
@@ -68,7 +74,7 @@ export type Content =
       /** The existing source that was probably meant, if the missing one looks like a typo. */
       readonly meant?: string | undefined;
       readonly span?: Span | undefined;
-      /** True if it only exceeds our limits. */
+      /** True if the template fails only because it exceeds our limits. */
       readonly isLimited?: boolean;
       /** The names and keys that it needs, and that are not defined. */
       readonly missingNames?: readonly string[];
@@ -86,11 +92,13 @@ export interface OpenCondition {
   readonly written: string;
   readonly inputs: Inputs;
   /**
-   * Set for a `when`. Each of its inputs then stands for one operand of `and`. Its step may be that of another playbook
-   * with the same plays (`../plays/repeated-runs.ts`).
+   * Set for a `when`: its node, and the task or other step whose variables it reads. That step may belong to another
+   * playbook with the same plays (`../plays/repeated-runs.ts`). Each of `inputs` then stands for one operand of `and`.
    */
   readonly when?: Doubt['when'];
   /**
+   * Where the condition comes from. Beside the kinds of `Doubt`, such as `handler` or `rescue`, there are:
+   * - `loop`: only a run knows whether the loop has items.
    * - `folder`: a later task has the same destination, and so replaces this file unless that is a folder.
    * - `kept`: with `force: false`, a file that exists stays as it is.
    * - `when`: a `when` of which only the text is kept, such as that of a task which only a run can switch on.
@@ -121,7 +129,9 @@ export function toHole(written: string, unknown: Unknown, inputs: Inputs): Segme
   return { kind: 'hole', written, unknown, inputs };
 }
 
-/** A content that is one hole. `unread` is the input that stands for what it may read beside its `inputs`. */
+/**
+ * A content that is one hole. `unread` is a marker for what it may read beside `inputs`, by default anything at all.
+ */
 export function notRendered(
   reason: string,
   inputs: Inputs,
@@ -137,7 +147,7 @@ export function inBrackets(written: string): string {
   return `⟦${written}⟧`;
 }
 
-/** Undefined if a part is not known. */
+/** The text of the segments, or undefined if one of them is a hole. */
 export function knownText(segments: readonly Segment[]): string | undefined {
   const texts = segments.flatMap((segment) => ('text' in segment ? segment.text : []));
   return texts.length === segments.length ? texts.join('') : undefined;
@@ -159,21 +169,21 @@ const shortListsPerAnswer = 61;
 export const holdsSecret = /* @__PURE__ */ createInputTest(({ kind }) => kind === 'secret');
 
 /**
- * Returns a function that says whether any input in a nested list passes the test. A part with a `kind` is an input, and
- * any other is a list. The lists must not grow afterwards, since answers are cached: all items of a loop share long
- * lists, which are searched once.
+ * Returns a function that says whether any input passes the test. `Inputs` is a nested list, in which a part with a
+ * `kind` is an input, and any other part is a list. All items of a loop share long lists, so answers are cached for
+ * each list. The lists must therefore not grow afterwards.
  */
 export function createInputTest(test: (input: Input) => boolean): (inputs: Inputs) => boolean {
   const answers = new WeakMap<Inputs, boolean>();
   return (inputs) => {
-    /** Each list that is reached, with the one that has it. */
+    /** Maps each list that is reached to the list that contains it. */
     const parents = new Map<Inputs, Inputs | undefined>([[inputs, undefined]]);
-    const isWanted = (part: Inputs[number]): boolean =>
+    const isKnownMatch = (part: Inputs[number]): boolean =>
       'kind' in part ? test(part) : answers.get(part) === true;
     // A search by breadth: the loop also visits the lists that it adds. A match is cached for all lists around it.
     for (const list of parents.keys())
       for (const part of answers.get(list) === false ? [] : list) {
-        if (isWanted(part)) {
+        if (isKnownMatch(part)) {
           for (let outer: Inputs | undefined = list; outer; outer = parents.get(outer))
             answers.set(outer, true);
           return true;
@@ -220,8 +230,8 @@ export function definedEntries<Key, Value>(
 }
 
 /**
- * A *formula* is the input that says what remains of code which is not known. It decides in place of the rest of its
- * list.
+ * A *formula* is an input that describes code whose result is not known, with the known parts replaced by their values.
+ * If a list has a formula, only that counts when holes are compared.
  */
 export function findFormula(inputs: Inputs): Input | Inputs | undefined {
   return inputs.findLast((input) => 'kind' in input && input.kind === 'formula');

@@ -1,4 +1,7 @@
-/** The variables that a text may read without spelling out their names, as `lookup('vars', 'port_' ~ stage)` does. Nothing is evaluated. */
+/**
+ * Finds the *open reads* of parsed Jinja: the places that read variables without spelling out their names. Nothing is
+ * evaluated. Each read gets a pattern, so `lookup('vars', 'port_' ~ stage)` may read any name that starts with `port_`.
+ */
 import { oncePerObject } from '../../base/data/memo.js';
 import { stringOf } from '../../formats/jinja/expressions.js';
 import type { JinjaNode, JinjaStatement } from '../../formats/jinja/template-files.js';
@@ -13,6 +16,7 @@ import {
 import { collectFromExpressions } from './parse-code.js';
 import { findLookup, readAccess } from './read-access.js';
 import { findHostvarsReads } from './read-hostvars.js';
+
 export interface OpenRead {
   /** The expression that gives the name, or else the whole read. */
   readonly node: JinjaNode;
@@ -28,7 +32,7 @@ export interface OpenRead {
   readonly through: 'key' | 'hostvars' | 'selection' | 'option' | 'file' | 'plugin';
 }
 
-/** Only a text that matches has such reads. */
+/** Only a text with a lookup, `vars` or `hostvars` can have open reads. */
 export const mayReadOpenly = /\b(?:lookup|query|q)\s*\(|\b(?:host)?vars\b/;
 
 export const listOpenReads = oncePerObject(
@@ -42,13 +46,14 @@ export const listOpenReads = oncePerObject(
         return node.name === 'vars' && !takesOneKey(parent)
           ? [{ node, pattern: anyName, through: 'selection' }]
           : [];
-      // The steps of an access are its variable and then its keys. `vars[name]` has one, without a `word` since it is
-      // computed.
-      const { steps: [only, second] = [], root } = readAccess(node) ?? {};
-      return root === 'vars' && only && only.word === undefined && second === undefined
-        ? [readByKey(only.node, 'key')]
+      // What remains is `vars[name]`. The `steps` of an access are its variable and then its keys, and a computed step
+      // has no `word`.
+      const { steps: [variable, firstKey] = [], root } = readAccess(node) ?? {};
+      return root === 'vars' && variable && variable.word === undefined && firstKey === undefined
+        ? [readByKey(variable.node, 'key')]
         : [];
     }),
+    // `hostvars[host][name]`, in which the name of the variable is computed.
     ...findHostvarsReads(statements).reads.flatMap(({ name, node }) =>
       name === undefined && node ? readByKey(node, 'hostvars') : [],
     ),
@@ -65,33 +70,33 @@ function takesOneKey(node: JinjaNode | undefined): boolean {
   return node !== undefined && readAccess(node)?.root === 'vars';
 }
 
-/**
- * `variables` says which variables the plugin reads: those that fit a list of patterns (its settings), those of a file
- * (`rendered`), any (`unknown`), those that its terms name (`named`), or else those that its terms match as regular
- * expressions.
- */
+/** The open reads of one call of a lookup plugin. `terms` are its arguments after the name of the plugin. */
 function listReadsOfLookup(
   plugin: string,
   call: JinjaNode,
   terms: readonly JinjaNode[],
 ): readonly OpenRead[] {
   const { variables } = describeLookup(plugin);
+  // A list has the patterns of the variables from which the plugin takes its own settings.
   if (typeof variables !== 'string')
     return variables.map((pattern) => ({ node: call, pattern, through: 'option' }));
+  // A plugin that renders a file, or that we do not know, may read any variable.
   if (variables === 'rendered' || variables === 'unknown')
     return [
       { node: call, pattern: anyName, through: variables === 'rendered' ? 'file' : 'plugin' },
     ];
-  const spread = call.type === 'call' ? call.args.star : undefined;
+  const starred = call.type === 'call' ? call.args.star : undefined;
   // The inner call of `lookup('vars', *q('varnames', …))` says which names these are.
-  const all = spread && findLookup(spread) !== 'varnames' ? [...terms, spread] : terms;
-  return all.flatMap((node): readonly OpenRead[] => {
-    // A plain string spells out its name, and is no open read. `'{{'` makes any other expression count as computed.
+  const allTerms = starred && findLookup(starred) !== 'varnames' ? [...terms, starred] : terms;
+  return allTerms.flatMap((node): readonly OpenRead[] => {
+    // The terms of `lookup('vars', …)` are names. A plain string spells out its name, and is no open read. `'{{'` makes
+    // any other expression count as computed.
     if (variables === 'named')
       return isTemplated(stringOf(node) ?? '{{') ? [readByKey(node, 'key')] : [];
-    return patternsOfRegex(patternOfNode(node)).map((fitting) => ({
+    // Otherwise the terms are regular expressions, as in `q('varnames', '^db_')`.
+    return patternsOfRegex(patternOfNode(node)).map((pattern) => ({
       node,
-      pattern: fitting,
+      pattern,
       through: 'selection',
     }));
   });

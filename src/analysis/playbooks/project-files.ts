@@ -1,5 +1,10 @@
 /**
- * Reads and parses the files of playbooks and roles, and records a *gap* for each thing that could not be read.
+ * `ProjectFiles` reads and parses the files of playbooks and roles, each once. What cannot be read is not an error. It
+ * is recorded as a `Gap`, so that an answer can say what it has missed:
+ *
+ *     files.parseIf('/repo/site.yml')     gives { root }, the parsed YAML
+ *     files.parseIf('/repo/vault.yml')    gives { gap }, with the message "`vault.yml` is encrypted"
+ *
  * It gives out nothing from outside the project and the folders of installed roles and collections. No message quotes a
  * file, since that may hold secrets.
  */
@@ -77,7 +82,7 @@ const resultsOf = oncePerObject((test: TextTest) =>
   oncePerObject(({ text }: Source) => test(text)),
 );
 
-/** Applies a test once to each text, which all environments and both sides of a change share. */
+/** Whether the text of a file passes a test. The answer is cached for each pair of test and file. */
 export function passes(source: Source, test: TextTest | undefined): boolean {
   return test === undefined || resultsOf(test)(source);
 }
@@ -189,60 +194,62 @@ export function openProjectFiles(
   roots: readonly string[],
   isInInstalled: (path: string) => boolean = () => false,
 ): ProjectFiles {
-  const places = openPlaces(all.system, roots, isInInstalled);
+  const boundary = openBoundary(all.system, roots, isInInstalled);
   const gaps = new Map<string, Gap>();
+  /** The content of each file that was read. `decrypt` replaces that of a vault file. */
   const contents = new Map<string, Content>();
   const parsed = new Map<string, ParsedFile>();
-  /** The encrypted files that were asked for, and whether decrypting them has been tried. */
-  const encrypted = new Map<string, boolean>();
+  /** Maps each vault file that was asked for to whether decrypting it has been tried. */
+  const vaultFiles = new Map<string, boolean>();
   const contentOf = (path: string): Content => memo(contents, path, () => readContent(all, path));
-  const kept = new Map<object, unknown>();
-  const keeper = gapKeeper(gaps);
-  const unread = (kind: Gap['kind'], path: string, reason: string): ParsedFile => ({
-    gap: keeper.keepGap(gapOfFile(all.system, kind, path, reason)),
+  const keptResults = new Map<object, unknown>();
+  const gapRecorder = createGapRecorder(gaps);
+  const withGap = (kind: Gap['kind'], path: string, reason: string): ParsedFile => ({
+    gap: gapRecorder.keepGap(gapOfFile(all.system, kind, path, reason)),
   });
   const parse = (path: string, source: Source): ParsedFile => {
-    if (!places.admits(path)) return unread('outside', path, 'is outside the project');
+    if (!boundary.admits(path)) return withGap('outside', path, 'is outside the project');
     const result = all.parse(source);
-    if (!result.ok) return unread('invalid', path, describeError(result.error));
-    const isSecret = encrypted.has(path) || all.isUnlocked(path);
+    if (!result.ok) return withGap('invalid', path, describeError(result.error));
+    const isSecret = vaultFiles.has(path) || all.isUnlocked(path);
     return { root: isSecret ? asSensitive(result.value) : result.value };
   };
   return {
-    ...places,
-    ...openFolders(all.system, places.admits),
+    ...boundary,
+    ...openFolders(all.system, boundary.admits),
     all,
     ...wrapSystem(all.system),
-    ...keeper,
-    keep: <T>(owner: object, compute: () => T) => memo(kept, owner, compute) as T,
+    ...gapRecorder,
+    keep: <T>(owner: object, compute: () => T) => memo(keptResults, owner, compute) as T,
     readIf(path, test) {
       const source = contentOf(path);
-      return 'text' in source && passes(source, test) && places.admits(path) ? source : undefined;
+      return 'text' in source && passes(source, test) && boundary.admits(path) ? source : undefined;
     },
     parseIf(path, test) {
       const source = contentOf(path);
-      if (!('text' in source)) return unread(source.kind, path, source.reason);
-      if (isVaultText(source.text) && places.admits(path)) {
+      if (!('text' in source)) return withGap(source.kind, path, source.reason);
+      if (isVaultText(source.text) && boundary.admits(path)) {
         // Only a vault file is noted for `decrypt`, since no password opens a file of git-crypt.
-        if (!isGitCryptText(source.text)) memo(encrypted, path, () => false);
-        return unread('encrypted', path, encrypted.has(path) ? 'is encrypted' : lockedByGitCrypt);
+        if (!isGitCryptText(source.text)) memo(vaultFiles, path, () => false);
+        return withGap('encrypted', path, vaultFiles.has(path) ? 'is encrypted' : lockedByGitCrypt);
       }
       return passes(source, test) ? memo(parsed, path, () => parse(path, source)) : {};
     },
     async decrypt(openKeyring) {
-      let hasOpened = false;
-      for (const [path, wasTried] of encrypted) {
+      let hasTriedAny = false;
+      for (const [path, wasTried] of vaultFiles) {
         const source = contentOf(path);
         if (wasTried || !('text' in source) || !openKeyring().isConfigured) continue;
-        encrypted.set(path, true);
+        vaultFiles.set(path, true);
         const result = await all.decrypt(source, openKeyring());
+        // The gap "is encrypted" no longer holds: the file is now readable, or has another reason.
         gaps.delete(keyOf('encrypted', source.name, path));
         const reason = result.ok ? '' : `cannot be decrypted (${result.error.message})`;
         contents.set(path, result.ok ? result.value : { kind: 'encrypted', reason });
-        hasOpened = true;
+        hasTriedAny = true;
       }
-      if (hasOpened) kept.clear();
-      return hasOpened;
+      if (hasTriedAny) keptResults.clear();
+      return hasTriedAny;
     },
   };
 }
@@ -261,7 +268,9 @@ function wrapSystem(
 }
 
 /** The methods that record gaps in the map `gaps`, each once. */
-function gapKeeper(gaps: Map<string, Gap>): Pick<ProjectFiles, 'note' | 'keepGap' | 'gaps'> {
+function createGapRecorder(
+  gaps: Map<string, Gap>,
+): Pick<ProjectFiles, 'note' | 'keepGap' | 'gaps'> {
   const keep = (gap: Gap): Gap =>
     memo(gaps, keyOf(gap.kind, gap.name, gap.span.source.path, gap.span.start), () =>
       withShortName(gap),
@@ -304,7 +313,7 @@ function readContent(all: Files, path: string): Content {
 }
 
 /** The methods that say whether a path lies in the project or in installed content. */
-function openPlaces(
+function openBoundary(
   system: System,
   roots: readonly string[],
   isInInstalled: (path: string) => boolean,
@@ -326,9 +335,9 @@ function openFolders(
   system: System,
   admits: (path: string) => boolean,
 ): Pick<ProjectFiles, 'listFiles' | 'listNames'> {
-  const list = (folder: string): readonly string[] =>
+  const listVisibleNames = (folder: string): readonly string[] =>
     system.listFolder(folder)?.filter((name) => !name.startsWith('.')) ?? [];
-  const collect = (start: string): readonly string[] => {
+  const listFilesBelow = (start: string): readonly string[] => {
     const files: string[] = [];
     // The list grows while it is read. `entered` keeps links to folders from leading in a circle.
     const folders = [start];
@@ -344,8 +353,8 @@ function openFolders(
     return files;
   };
   return {
-    listNames: oncePerKey(list),
-    listFiles: oncePerKey(collect),
+    listNames: oncePerKey(listVisibleNames),
+    listFiles: oncePerKey(listFilesBelow),
   };
 }
 

@@ -1,8 +1,14 @@
 /**
- * Follows a play to the roles and task files that it may use, without evaluating conditions. The result is a list of
- * *scopes*: the play without its roles, and each use of a role. The *links* of a play or role are what it names itself,
- * and a *gap* is a role or file among them that could not be read.
- * A task file is parsed only if its text can lead to another role, or to a file outside its own role.
+ * Follows a play to all roles and task files that it may use, without evaluating conditions:
+ *
+ *     - hosts: web
+ *       roles: [nginx]                        # whose meta/main.yml depends on `common`
+ *       tasks: [{import_tasks: setup.yml}]
+ *
+ * `contentsOf` gives three *scopes* for this play, which are sets of tasks: its own with setup.yml, those of `nginx`,
+ * and those of `common`. It is built on `linksOf`, which gives what one play or role names directly. A `Gap` is the
+ * note on a role or file that could not be read. A task file is parsed only if its text can lead to another role, or to
+ * a file outside its own role.
  */
 import { basename, dirname, join, sep } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
@@ -70,7 +76,7 @@ interface PlayContents {
   readonly scopes: readonly TaskScope[];
   readonly gaps: readonly Gap[];
   /**
-   * Notes on the roles that the play reaches through more chains of roles than `maxWays` allows. Each such role still
+   * Notes on the roles that the play reaches through more chains of roles than `maxChains` allows. Each such role still
    * has scopes, so, unlike with `gaps`, no file of tasks is missed.
    */
   readonly untried: readonly Gap[];
@@ -83,8 +89,8 @@ export function contentsOf(project: Project, play: Play): PlayContents {
     const scopes: TaskScope[] = [];
     const gaps = new Set<Gap>();
     const untried = new Set<Gap>();
-    const countByValues = wayCounter();
-    const countByFiles = wayCounter();
+    const countByValues = createChainCounter();
+    const countByFiles = createChainCounter();
     // Adds the scope of a use, or without one that of the play itself, and then enters the roles that it names.
     const enter = (use: RoleUse | undefined, parents: readonly RoleUse[]): void => {
       const links = linksOf(project, play, use);
@@ -92,7 +98,7 @@ export function contentsOf(project: Project, play: Play): PlayContents {
       for (const gap of links.gaps) gaps.add(gap);
       const chain = use === undefined ? [] : [...parents, use];
       // A role that was entered before is entered again only if this chain hands down other values or other files.
-      const valuesKey = describeGiven(chain);
+      const valuesKey = keyOfHandedValues(chain);
       const varsFiles = chain.map((user) => keyOfLoadedFiles(user, 'defaults', 'vars'));
       const filesKey = [valuesKey, ...new Set(varsFiles)].join('\n');
       for (const next of listLinkedRoles(links)) {
@@ -101,9 +107,9 @@ export function contentsOf(project: Project, play: Play): PlayContents {
           gaps.add(gap);
           continue;
         }
-        const ways = [countByValues(next, valuesKey), countByFiles(next, filesKey)];
-        if (ways.includes('new')) enter(next, chain);
-        else if (ways.includes('left out')) untried.add(noteWays(project, next));
+        const verdicts = [countByValues(next, valuesKey), countByFiles(next, filesKey)];
+        if (verdicts.includes('new')) enter(next, chain);
+        else if (verdicts.includes('left out')) untried.add(noteTooManyChains(project, next));
       }
     };
     enter(undefined, []);
@@ -112,26 +118,26 @@ export function contentsOf(project: Project, play: Play): PlayContents {
 }
 
 /**
- * A play can reach one use of a role through several chains of roles, called *ways*. The use gets a scope for each way
- * that hands down other parameters, and for each that hands down other `defaults/` and `vars/`. These two kinds of ways
- * are counted separately, each up to this limit.
+ * A play can reach one use of a role through several chains of roles. The use gets a scope for each chain that hands
+ * down other parameters, and for each that hands down other `defaults/` and `vars/`. These two differences are counted
+ * separately, each up to this limit.
  */
-const maxWays = 8;
+const maxChains = 8;
 
-/** Returns a function that records a way to a use, and says whether it is new, known, or beyond the limit. */
-function wayCounter(): (use: RoleUse, way: string) => 'new' | 'known' | 'left out' {
-  const waysOf = oncePerObject((_use: RoleUse) => new Set<string>());
-  return (use, way) => {
-    const ways = waysOf(use);
-    if (ways.has(way)) return 'known';
-    if (ways.size >= maxWays) return 'left out';
-    ways.add(way);
+/** Returns a function that records a chain to a use, and says whether it is new, known, or beyond the limit. */
+function createChainCounter(): (use: RoleUse, chainKey: string) => 'new' | 'known' | 'left out' {
+  const chainsOf = oncePerObject((_use: RoleUse) => new Set<string>());
+  return (use, chainKey) => {
+    const chainKeys = chainsOf(use);
+    if (chainKeys.has(chainKey)) return 'known';
+    if (chainKeys.size >= maxChains) return 'left out';
+    chainKeys.add(chainKey);
     return 'new';
   };
 }
 
-function noteWays({ files }: Project, { role, node }: RoleUse): Gap {
-  const message = `a play reaches the role \`${role.name}\` here in more than ${maxWays} ways, and only the first ${maxWays} are tried`;
+function noteTooManyChains({ files }: Project, { role, node }: RoleUse): Gap {
+  const message = `a play reaches the role \`${role.name}\` here in more than ${maxChains} ways, and only the first ${maxChains} are tried`;
   return files.note('limit', 'ways', node, message);
 }
 
@@ -141,7 +147,7 @@ export function listLinkedRoles({ entries, calls }: Links): readonly RoleUse[] {
 }
 
 /** A key for the parameters and `vars` that a chain of roles hands down. */
-function describeGiven(chain: readonly RoleUse[]): string {
+function keyOfHandedValues(chain: readonly RoleUse[]): string {
   const givers = chain.filter(({ params, vars }) => params !== undefined || vars.length > 0);
   return [...new Set(givers.map(({ node }) => keyOfSpan(node)))].join('\n');
 }
@@ -214,7 +220,7 @@ function readRoleLinks(project: Project, folder: PlaybookFolder, { role, args }:
   return followLinks(place, { folder, collections }, { entries, startFiles });
 }
 
-/** The task files of a role whose text cannot be searched, such as encrypted ones. Parses none. */
+/** The gaps for the task files of a role whose text cannot be searched, such as encrypted ones. Parses no file. */
 function listUnopened({ files }: Project, role: Role): readonly Gap[] {
   return listPart(files, role, 'tasks', 'handlers')
     .filter(isTaskFile)
@@ -244,13 +250,13 @@ const fileName = /(?<![\w./-])(?:[\w./-]|\{\{[^{}\n]{0,200}\}\}){1,200}\.ya?ml\b
  */
 function mayLeaveRole(place: SearchStart, role: Role): boolean {
   const { files } = place.project;
-  const isElsewhere = (name: string): boolean =>
+  const isFoundOutside = (name: string): boolean =>
     locate(place, 'tasks', name).paths.some((path) => !path.startsWith(role.path + sep));
-  const leaves = (text: string): boolean =>
+  const mayLeadOut = (text: string): boolean =>
     namesRole.test(text) ||
     (namesTasks.test(text) &&
-      (namesOtherFolder.test(text) || (text.match(fileName) ?? []).some(isElsewhere)));
-  return listPart(files, role, 'tasks', 'handlers').some((path) => files.readIf(path, leaves));
+      (namesOtherFolder.test(text) || (text.match(fileName) ?? []).some(isFoundOutside)));
+  return listPart(files, role, 'tasks', 'handlers').some((path) => files.readIf(path, mayLeadOut));
 }
 
 /** What a play, a role or an included file starts with. */
@@ -265,9 +271,11 @@ interface Starts {
 }
 
 /**
- * Follows includes and imports of tasks, and collects the roles and files that they lead to. `callsIn` reads a list of
- * tasks and `callsOfFile` a file of tasks, and each calls the other. They return the calls of roles, and fill `gaps` and
- * `taskFiles` on the way.
+ * Follows includes and imports of tasks, and collects the roles and files that they lead to. `place` says where files
+ * are looked for, and `search` where roles are. The keyword `collections` changes that search on the way down.
+ *
+ * `callsIn` reads a list of tasks and `callsOfFile` a file of tasks, and each calls the other. They return the roles
+ * that are imported or included, and fill `gaps` and `taskFiles` on the way.
  */
 function followLinks(place: SearchStart, search: RoleSearch, starts: Starts): Links {
   const { entries = [], tasks = [], startFiles = [], onlyImports } = starts;
@@ -278,7 +286,8 @@ function followLinks(place: SearchStart, search: RoleSearch, starts: Starts): Li
   const taskFiles = new Set<string>();
   const firstPaths = new Map<string, string>();
   // The files that are being read, outermost first, each with whether it is imported.
-  const open = new Map<string, boolean>();
+  const enclosing = new Map<string, boolean>();
+  // Moves the gaps among the items into `gaps`, and returns the rest.
   const withoutGaps = (items: readonly (RoleUse | Gap)[]): readonly RoleUse[] => {
     for (const item of items) if (isGap(item)) gaps.add(item);
     return items.filter((item) => 'role' in item);
@@ -290,6 +299,7 @@ function followLinks(place: SearchStart, search: RoleSearch, starts: Starts): Li
         if (onlyImports ? !isStatic : !isInclude(task)) return [];
         if (!includesTasks(task))
           return withoutGaps(readRoleTask(files, task, outer)).map((use) => ({ use, isStatic }));
+        // Ansible evaluates the name of an import when it loads the play, which `search.resolve` imitates.
         const resolve = isStatic ? search.resolve : undefined;
         const { paths, isGuess, gap } = locateTasks({ ...place, file }, task, resolve);
         if (gap !== undefined) gaps.add(gap);
@@ -302,17 +312,17 @@ function followLinks(place: SearchStart, search: RoleSearch, starts: Starts): Li
     // Links to folders can give one file endlessly many paths, so the path under which it was first met is used.
     const key = join(files.realPath(dirname(written)), basename(written));
     const path = memo(firstPaths, key, () => written);
-    const gap = checkNesting(project, open, path, isStatic);
+    const gap = checkNesting(project, enclosing, path, isStatic);
     if (gap !== undefined) gaps.add(gap);
-    if (gap !== undefined || open.has(path)) return [];
+    if (gap !== undefined || enclosing.has(path)) return [];
     taskFiles.add(path);
     const calls = memo(callsByFile, [path, ...inner.collections].join('\n'), () => {
       const parsed = files.parseIf(path, includesSomething);
       if (parsed.gap !== undefined) gaps.add(parsed.gap);
-      open.set(path, isStatic);
-      const below = parsed.root === undefined ? [] : callsIn(readTasks(parsed.root), path, inner);
-      open.delete(path);
-      return below;
+      enclosing.set(path, isStatic);
+      const nested = parsed.root === undefined ? [] : callsIn(readTasks(parsed.root), path, inner);
+      enclosing.delete(path);
+      return nested;
     });
     // If Ansible loads this file only during the run, the imports in it are not static either.
     return isStatic ? calls : calls.map((call) => (call.isStatic ? dynamicCall(call.use) : call));
@@ -332,20 +342,20 @@ function followLinks(place: SearchStart, search: RoleSearch, starts: Starts): Li
 }
 
 /**
- * The gap that stops a file of tasks from being entered: a cycle of imports, or too deep a nesting. `open` has the
+ * The gap that stops a file of tasks from being entered: a cycle of imports, or too deep a nesting. `enclosing` has the
  * files that lead to `path`, each with whether it is imported.
  */
 export function checkNesting(
   { files }: Project,
-  open: ReadonlyMap<string, boolean>,
+  enclosing: ReadonlyMap<string, boolean>,
   path: string,
   isImport: boolean,
 ): Gap | undefined {
-  const chain = [...open];
+  const chain = [...enclosing];
   const start = chain.findIndex(([other]) => other === path);
   const isCycle =
     start >= 0 && isImport && chain.slice(start + 1).every(([, isStatic]) => isStatic);
-  if (!isCycle && open.size < maxDepth) return undefined;
+  if (!isCycle && enclosing.size < maxDepth) return undefined;
   const name = displayName(files.system, path);
   const span = startOf({ path, name, text: '' });
   return isCycle
@@ -371,6 +381,7 @@ export function locateTasks(
   const paths = existing.filter(
     (path) => files.admits(path) && (!isGuess || /\.ya?ml$/.test(path)),
   );
+  // `isCut` says that the search for candidates has stopped at a limit.
   if (located.isCut === true) return { isGuess, paths, gap: noteCut(files, name, task.node) };
   if (paths.length > 0) return { isGuess, paths };
   const kindIfNoGuess = existing.length > 0 ? 'outside' : 'missing-file';

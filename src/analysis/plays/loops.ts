@@ -1,7 +1,11 @@
 /**
- * Lists the iterations of a task: one for each item of its loop, or a single one without a loop. If the items are not
- * known, one iteration stands for all of them. `listPasses` has the rules for any type of item, since the renderer of
- * files needs them too. `listIterations` applies them to YAML nodes.
+ * Lists the iterations of a task: one for each item of its loop, or a single one without a loop.
+ *
+ *     loop: [ann, bob]                   two iterations, each with its `item`
+ *     loop: "{{ probe.stdout_lines }}"   one iteration with an unknown `item`, which stands for all of them
+ *
+ * `listIterations` gives the items as YAML nodes. It is built on `listPasses`, which has Ansible's rules for any type
+ * of item, since the renderer of files needs them too. A `TaskStep` is a task at its place in the run of a play.
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
@@ -39,7 +43,7 @@ export interface Pass<Item> {
   readonly locals: ReadonlyMap<string, Item>;
   /** Set if it is not known how often it happens. `candidate`: at most once. `any`: any number of times. */
   readonly doubt?: 'candidate' | 'any' | undefined;
-  /** Set on one more pass after the candidates of `with_first_found`, if it may find files that were not listed. */
+  /** Set on one more pass after the candidates of `with_first_found`, to say why other files may be found too. */
   readonly gap?: Gap | undefined;
   /** Set if the loop has more items than this limit, so that the pass stands for all of them. */
   readonly limit?: number | undefined;
@@ -47,7 +51,10 @@ export interface Pass<Item> {
 
 /** How the caller of `listPasses` evaluates a loop and builds values. */
 interface ItemReader<Item> {
-  /** The items of `with_PLUGIN`, or without a plugin those of `loop`. Undefined if they are not known. */
+  /**
+   * The items of `with_PLUGIN`, or without a plugin those of `loop`. Undefined if they are not known. `mayBeList` marks
+   * an item that Ansible may flatten into several.
+   */
   readonly listItems: (
     plugin: string | undefined,
   ) => readonly { readonly item: Item; readonly mayBeList?: boolean }[] | undefined;
@@ -68,15 +75,19 @@ export function listPasses<Item>(
   reader: ItemReader<Item>,
 ): readonly Pass<Item>[] {
   const [itemName, indexName] = listLoopVariables(step.task);
-  const bind = (valueOf: (name: string) => Item): Pass<Item>['locals'] =>
+  const bindLoopNames = (valueOf: (name: string) => Item): Pass<Item>['locals'] =>
     new Map(listLoopNames(step.task).map((name) => [name, valueOf(name)]));
-  const bindAt = (items: readonly Item[], index: number): Pass<Item>['locals'] =>
-    bind((name) => {
+  const bindItemAt = (items: readonly Item[], index: number): Pass<Item>['locals'] =>
+    bindLoopNames((name) => {
       if (name === itemName) return items[index] as Item;
       return name === indexName ? reader.scalar(BigInt(index)) : describeLoop(reader, items, index);
     });
   // The single pass that stands for all items of a loop that is not known.
-  const any = (): Pass<Item> => ({ index: 0, locals: bind(reader.anyItem), doubt: 'any' });
+  const passForAllItems = (): Pass<Item> => ({
+    index: 0,
+    locals: bindLoopNames(reader.anyItem),
+    doubt: 'any',
+  });
   // A loop over `first_found` has one item, and each file that may be the first is a candidate for it.
   const located = findFirst(step, variables, loop);
   if (located !== undefined) {
@@ -84,24 +95,24 @@ export function listPasses<Item>(
     const doubt = isKnown ? undefined : 'candidate';
     const candidates = paths.map((path): Pass<Item> => ({
       index: 0,
-      locals: bindAt([reader.scalar(path)], 0),
+      locals: bindItemAt([reader.scalar(path)], 0),
       doubt,
     }));
-    return gap ? [...candidates, { ...any(), doubt: 'candidate', gap }] : candidates;
+    return gap ? [...candidates, { ...passForAllItems(), doubt: 'candidate', gap }] : candidates;
   }
   const listed = reader.listItems(
     loop.key === 'loop' ? undefined : shortPluginName(loop.key.slice('with_'.length)),
   );
-  // An item that may be flattened into several would shift `index_var` and `ansible_loop`.
-  const countsItems = listLoopNames(step.task).length > 1;
+  // Beside the item, a loop may set `index_var` and `ansible_loop`. An item that is flattened would shift those.
+  const exposesPosition = listLoopNames(step.task).length > 1;
   if (listed !== undefined && listed.length > reader.maxItems)
-    return [{ ...any(), limit: reader.maxItems }];
-  if (listed === undefined || (countsItems && listed.some(({ mayBeList }) => mayBeList)))
-    return [any()];
+    return [{ ...passForAllItems(), limit: reader.maxItems }];
+  if (listed === undefined || (exposesPosition && listed.some(({ mayBeList }) => mayBeList)))
+    return [passForAllItems()];
   const items = listed.map(({ item }) => item);
   return listed.map(({ mayBeList }, index) => ({
     index,
-    locals: bindAt(items, index),
+    locals: bindItemAt(items, index),
     doubt: mayBeList === true ? 'any' : undefined,
   }));
 }
@@ -153,13 +164,13 @@ export const maxIterations = 500;
 
 const withoutLoop: readonly Iteration[] = [{ index: 0, isGuess: false }];
 
-export function listIterations(step: TaskStep, ofTask: Variables): readonly Iteration[] {
+export function listIterations(step: TaskStep, taskVariables: Variables): readonly Iteration[] {
   const loop = findLoop(step.task);
   if (loop === undefined) return withoutLoop;
   const { value: written } = loop;
   // Ansible evaluates the loop before it gives `ansible_host` its default.
-  const variables = ofTask.overlay((name) =>
-    name === 'ansible_host' && ofTask.read(name) === notSet
+  const variables = taskVariables.overlay((name) =>
+    name === 'ansible_host' && taskVariables.read(name) === notSet
       ? unknownValue('run-time', loop)
       : undefined,
   );
@@ -171,7 +182,9 @@ export function listIterations(step: TaskStep, ofTask: Variables): readonly Iter
       const value = isPlainList(plugin, written)
         ? knownValue(written)
         : variables.computeItems(plugin, written);
+      // A list that is unknown as a whole may still have known items, which are its `parts`.
       const list = value.kind === 'unknown' ? value.parts : nodeOf(value);
+      // The unknown items inherit the reason why the loop is unknown, except for these two causes.
       if (value.kind === 'unknown' && value.cause !== 'unsupported' && value.cause !== 'order')
         anyItem = alsoUnknown(value);
       orderNotes = (list && originOfResult(list)?.notes.filter(isOrderNote)) ?? [];
@@ -225,14 +238,15 @@ export function mapIterations<T>(
   );
 }
 
+/** Adds the variables of an iteration to those of its task. */
 export function withItem(variables: Variables, iteration: Iteration): Variables {
   const overlay = overlayOf(iteration);
   return overlay ? variables.overlay(overlay) : variables;
 }
 
 /**
- * Whether the task runs in this iteration. The result lists the conditions that only a run decides, and is undefined if
- * it does not run.
+ * Whether the task runs in this iteration. The result is undefined if it does not. Otherwise it lists the *doubts*, the
+ * conditions that only a run decides, and is empty if the task certainly runs.
  */
 export function findDoubtsIn(
   step: TaskStep,
@@ -244,11 +258,12 @@ export function findDoubtsIn(
   return doubts && iteration.isGuess ? withDoubt(doubts) : doubts;
 }
 
-/** Whether the task can run for the host, whatever the items of its loop are. */
+/** Like `findDoubtsIn`, whatever the items of the loop are. */
 export function findTaskDoubts(step: TaskStep, host: string): Doubts {
   return findDoubts(step, host, withAnyItem(step));
 }
 
+/** A lookup that gives each variable of the loop an unknown value. */
 export function withAnyItem({ task, node }: TaskStep): Overlay {
   return (name) => (listLoopNames(task).includes(name) ? unknownValue('input', node) : undefined);
 }

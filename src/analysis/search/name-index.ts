@@ -22,7 +22,7 @@ interface NameIndex {
   list(name: string, test: TextTest): readonly string[];
   /** Every word of those files. */
   listWords(): Iterable<string>;
-  /** The words that are one edit away from a name. */
+  /** The words that are one edit away from a name, such as `prot` for `port`. */
   listTwins(name: string): readonly string[];
 }
 
@@ -32,19 +32,19 @@ export const passesNone: TextTest = () => false;
 const documentation = /^(?:README|LICENSE|CHANGELOG)(?:\.txt)?$|\.(?:md|rst|adoc)$/;
 
 export const indexNames = oncePerObject((project: Project): NameIndex => {
-  // No walk finds a hidden file, but a play may name one.
-  const hidden = [
+  // The listing of the project skips hidden files such as `vars/.local.yml`, but a play may name one.
+  const hiddenFiles = [
     ...listFilesOfPlays(project),
     ...listNamedFiles(project).flatMap((reference) => reference.paths),
   ].filter(
     (path) =>
       /(?:^|\/)\.[^./]/.test(relativePath(project.root, path)) && project.files.admits(path),
   );
-  const paths = [...new Set([...listProjectFiles(project), ...hidden])].filter(
+  const paths = [...new Set([...listProjectFiles(project), ...hiddenFiles])].filter(
     (path) => !documentation.test(basename(path)) || liesIn(project, path, 'templates'),
   );
   const { all } = project.files;
-  // The environments and projects of a repository mostly have the same files.
+  // The environments and projects of a repository mostly have the same files, so the index is cached by their paths.
   return all.keepForAll(createIndex, paths.join('\n'), () => createIndex(all, paths));
 });
 
@@ -56,7 +56,7 @@ function createIndex(all: Files, paths: readonly string[]): NameIndex {
   });
   const { search, listWords } = wordSearcher(texts.map((text) => text ?? ''));
   const indexTwins = once(() => openTwins(listWords()));
-  const passing = oncePerObject((test: TextTest) =>
+  const listPassingIndexes = oncePerObject((test: TextTest) =>
     texts.flatMap((text, index) => (text === undefined || test(text) ? index : [])),
   );
   return {
@@ -64,7 +64,7 @@ function createIndex(all: Files, paths: readonly string[]): NameIndex {
     listWords,
     listTwins: (name) => indexTwins()(name),
     list: (name, test) =>
-      [...new Set([...search(name), ...passing(test)])]
+      [...new Set([...search(name), ...listPassingIndexes(test)])]
         .sort((a, b) => a - b)
         .flatMap((index) => paths[index] ?? []),
   };

@@ -1,7 +1,11 @@
 /**
- * Finds where a variable is read in the whole project, whichever plays and hosts reach the place. Besides the certain
- * reads, it lists possible ones, such as a computed name or a string with the name. It may find too many, but none is
- * missing unless the answer lists a file that could not be read.
+ * Finds where a variable is read in the whole project, whichever plays and hosts reach the place. For `port_web`:
+ *
+ *     {{ port_web }}                          a certain use
+ *     {{ lookup('vars', 'port_' ~ kind) }}    a possible use, through a computed name
+ *     {% set names = ['port_web'] %}          a possible use, since a string has the name
+ *
+ * It may find too many, but none is missing unless the answer lists a file that could not be read.
  */
 import { picksVariables } from '../jinja/open-reads.js';
 import { mayReadOpenly } from '../jinja/open-reads.js';
@@ -43,7 +47,7 @@ interface Uses {
 
 /** `inventory` has the files of the inventory, which count also if they are outside the project. */
 export function findUses(project: Project, name: string, inventory: readonly Source[] = []): Uses {
-  const inFiles = [...searchFiles(project, name, inventory, hasOpenReads)];
+  const inFiles = [...searchFiles(project, name, inventory, mayReadAnyName)];
   return {
     uses: inFiles.flatMap(({ uses }) => uses),
     gaps: distinctGaps([...listMissing(project), ...inFiles.flatMap(({ gaps }) => gaps)]),
@@ -82,37 +86,38 @@ export function lineAround({ source, start }: Span): Span {
   };
 }
 
-// These tests say which files are searched although they lack the name, because they may compute it. `hasOpenReads` is
-// for *open* reads, which do not spell out a name, and lets any lookup pass.
-const mayComputeNames = (text: string): boolean =>
+/** Whether a text may pick variables by a computed name, as `vars['port_' ~ kind]` or `hostvars[host][key]` do. */
+const mayPickVariables = (text: string): boolean =>
   picksVariables.test(text) || /\b(?:extract|hostvars)\b/.test(text);
-const hasOpenReads = (text: string): boolean => mayReadOpenly.test(text);
+/** A wider test, which also passes a text with any lookup. */
+const mayReadAnyName = (text: string): boolean => mayReadOpenly.test(text);
 
 /**
- * Yields the uses file by file, first those in the inventory. `mayCompute` is one of the tests above, or `passesNone`.
- * With `hasOpenReads`, even a computed name without fixed text counts as a use.
+ * Yields the uses file by file, first those in the inventory. A file that lacks the name is searched only if its text
+ * passes `searchesWithoutName`.
  */
 function* searchFiles(
   project: Project,
   name: string,
   inventory: readonly Source[],
-  mayCompute = mayComputeNames,
+  searchesWithoutName = mayPickVariables,
 ): Generator<Uses> {
   const { files } = project;
   const inventoryPaths = new Set(inventory.map(({ path }) => files.realPath(path)));
+  // The widest search also counts a computed name without fixed text, such as `vars[key]`.
   const find = (reads: Reads): readonly Use[] =>
-    mayCompute === hasOpenReads ? findWithOpenReads(reads, name) : reads.find(name);
+    searchesWithoutName === mayReadAnyName ? findWithComputedNames(reads, name) : reads.find(name);
   for (const source of inventory)
-    if (mayHaveName(source, name) || passes(source, mayCompute))
+    if (mayHaveName(source, name) || passes(source, searchesWithoutName))
       yield { uses: find(readInventory(files, source)), gaps: [] };
-  for (const path of indexNames(project).list(name, mayCompute)) {
+  for (const path of indexNames(project).list(name, searchesWithoutName)) {
     if (inventoryPaths.has(files.realPath(path))) continue;
     const source = files.readIf(path, isPlainText);
     // The file is encrypted or cannot be read. Trying to parse it gives the gap that says why.
     if (source === undefined) {
       const { gap } = mayHoldVariables(project, path) ? files.parseIf(path) : {};
       if (gap !== undefined) yield { uses: [], gaps: [gap] };
-    } else if (passes(source, mayCompute) || mayRead(source, name)) {
+    } else if (passes(source, searchesWithoutName) || mayRead(source, name)) {
       const { reads, gap } = readFile(project, source);
       yield { uses: find(reads), gaps: gap && mayRead(source, name) ? [gap] : [] };
     }
@@ -120,32 +125,34 @@ function* searchFiles(
 }
 
 /**
- * Adds every computed name that fits, even one without fixed text, at most once for each line. The lookup `template` is
- * skipped, since its reads are found in its file.
+ * The uses that `reads.find` gives, and every read of a computed name that fits, even one without fixed text. A
+ * computed read is listed only for a line that has no other use.
  */
-function findWithOpenReads(reads: Reads, name: string): readonly Use[] {
-  const all = reads.find(name);
-  const uses = all.filter(({ how }) => how !== 'computed');
-  const open: readonly Pick<Use, 'span'>[] = [
-    ...all.filter(({ how }) => how === 'computed'),
+function findWithComputedNames(reads: Reads, name: string): readonly Use[] {
+  const allUses = reads.find(name);
+  const spelledOut = allUses.filter(({ how }) => how !== 'computed');
+  const computed: readonly Pick<Use, 'span'>[] = [
+    ...allUses.filter(({ how }) => how === 'computed'),
+    // `file` marks the lookup `template`, whose reads are found in the file that it renders.
     ...reads
       .listOpen()
       .filter(({ pattern, through }) => through !== 'file' && fitsPattern(pattern, name)),
   ];
-  if (open.length === 0) return uses;
+  if (computed.length === 0) return spelledOut;
   const lineOf = ({ span }: Pick<Use, 'span'>): number => lineNumberOf(span);
-  const listed = new Set(uses.map(lineOf));
-  const added = lastOfEach(open, lineOf).filter((read) => !listed.has(lineOf(read)));
-  return [...uses, ...added.map(({ span }): Use => ({ how: 'computed', span }))];
+  const linesWithUse = new Set(spelledOut.map(lineOf));
+  const added = lastOfEach(computed, lineOf).filter((read) => !linesWithUse.has(lineOf(read)));
+  return [...spelledOut, ...added.map(({ span }): Use => ({ how: 'computed', span }))];
 }
 
-/** A file that is not valid YAML is scanned as a template, which misses its conditions. */
+/** Lists the reads of variables in a file. Invalid YAML is scanned as a template, which misses its conditions. */
 function readFile(project: Project, source: Source): { reads: Reads; gap?: Gap | undefined } {
   const { files } = project;
   const { path } = source;
   if (path.endsWith('.py')) return { reads: readsInPython(source) };
   if (isTemplateFile(project, path) || !/\.ya?ml/.test(path))
     return { reads: readsInTemplate(source) };
+  // These kinds are inventories: in this tool's own format, or a script or the configuration of a plugin.
   if (['typed', 'dynamic'].includes(findKind(source)))
     return { reads: readInventory(files, source) };
   const { root, gap } = files.parseIf(path);

@@ -15,14 +15,14 @@ const maxLength = 300;
 const maxLoopLength = 10_000;
 
 /** `hostvars[HOST].name`, `hostvars.HOST['name']` or `hostvars[HOST].get('name')`. */
-const subscript =
+const directRead =
   /^hostvars(?:\[((?:[^[\]]|\[[^[\]]*\])+)\]|\.(\w+))(?:\.(\w+)\b(?!\()|(?:\[|\.get\() *["'](\w+)["'] *[\],)])/;
 
 /** What follows `map('extract', `: `hostvars, 'name'`, or `hostvars) | map(attribute='name')`. */
-const extracted = /^hostvars(?: *, *\[? *|\)[^{}]*?\battribute *= *)["'](\w+)["'.]/;
+const readByExtract = /^hostvars(?: *, *\[? *|\)[^{}]*?\battribute *= *)["'](\w+)["'.]/;
 
 /** Captures the hosts before `| map('extract', `, such as `groups.web | sort`: a variable with its keys and filters. */
-const extractedFrom =
+const hostsBeforeExtract =
   /(?:^|[{(,=%-]|\bin)\s*(\w+(?:\.\w+|\[[^[\]]*\])*(?:\s*\|\s*\w+(?:\([^()]*\))?)*)\s*\|\s*map\(["'](?:ansible\.builtin\.)?extract["'], *$/;
 
 /** Whether `describeHostvarsRead` finds anything in a text. */
@@ -31,7 +31,7 @@ export function hasHostvarsRead(text: string, name: string): boolean {
   return words.some(({ index }) => describeHostvarsRead({ source: { text }, start: index }, name));
 }
 
-/** `span` is the word `hostvars`. Undefined if it does not visibly lead to the variable. */
+/** The first argument is the place of the word `hostvars`. Undefined if that does not visibly read the variable. */
 export function describeHostvarsRead(
   {
     source: { text },
@@ -41,34 +41,41 @@ export function describeHostvarsRead(
 ): HostvarsRead | undefined {
   const before = text.slice(Math.max(start - maxLoopLength, 0), start);
   const after = text.slice(start, start + maxLength);
-  const [, code, hostName, property, key = property] = subscript.exec(after) ?? [];
-  if (key === name) {
-    const hostCode = code ?? JSON.stringify(hostName);
+  const [, hostInBrackets, hostAfterDot, nameAfterDot, readName = nameAfterDot] =
+    directRead.exec(after) ?? [];
+  if (readName === name) {
+    const hostCode = hostInBrackets ?? JSON.stringify(hostAfterDot);
     return { hostCode, loops: listLoops(before, hostCode) };
   }
-  if (extracted.exec(after)?.[1] !== name) return undefined;
-  const [, hosts] = extractedFrom.exec(before.slice(-maxLength)) ?? [];
+  if (readByExtract.exec(after)?.[1] !== name) return undefined;
+  const [, hosts] = hostsBeforeExtract.exec(before.slice(-maxLength)) ?? [];
   if (hosts === undefined) return { hostCode: undefined, loops: [] };
+  // `extract` reads each of the hosts, as a loop over them would. `_host` is the made-up variable of that loop.
   return {
     hostCode: '_host',
     loops: [...listLoops(before, hosts), `_host in ${hosts}`],
   };
 }
 
-/** Of the loops that are open at the end of a text, those that set a name in `code`, or in another of these loops. */
+/** Matches `{% endfor %}`, or `{% for h in groups.db %}`, of which it captures the head `h in groups.db`. */
+const loopTag = /\{%[-+]?\s*(?:endfor\b|for\s([^]{1,300}?)[-+]?%\})/g;
+
+/** The heads of the loops that are open at the end of a text, and that set a name which `code` depends on. */
 function listLoops(text: string, code: string): readonly string[] {
-  const open: string[] = [];
-  for (const [, head] of text.matchAll(/\{%[-+]?\s*(?:endfor\b|for\s([^]{1,300}?)[-+]?%\})/g))
-    if (head === undefined) open.pop();
-    else open.push(head);
-  const words = new Set(code.match(/\w+/g));
-  const needed = open.reverse().filter((head) => {
+  const openLoops: string[] = [];
+  for (const [, head] of text.matchAll(loopTag))
+    if (head === undefined) openLoops.pop();
+    else openLoops.push(head);
+  const neededNames = new Set(code.match(/\w+/g));
+  const neededLoops: string[] = [];
+  // The search goes outwards, since the head of a needed loop may read a name that an outer loop sets.
+  for (const head of openLoops.reverse()) {
     const [targets = ''] = head.split(/\sin\s/);
-    if (targets.match(/\w+/g)?.some((target) => words.has(target)) !== true) return false;
-    for (const word of head.match(/\w+/g) ?? []) words.add(word);
-    return true;
-  });
-  return needed.reverse();
+    if (targets.match(/\w+/g)?.some((target) => neededNames.has(target)) !== true) continue;
+    for (const word of head.match(/\w+/g) ?? []) neededNames.add(word);
+    neededLoops.unshift(head);
+  }
+  return neededLoops;
 }
 
 /** A template whose result has the word `yes` if the read means this host. */

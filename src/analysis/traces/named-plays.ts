@@ -1,7 +1,12 @@
 /**
  * Gives hosts the variables that they have in the playbooks which the user has named with `--playbook`. These are the
- * values that a task outside any role sees in the plays that apply to a host. A play that lacks a variable does not count
- * for it. If the other plays disagree, the variable is left out, with a warning.
+ * values that a task outside any role sees in the plays that apply to a host:
+ *
+ *     - {hosts: web, vars: {port: 80, user: ann}}
+ *     - {hosts: web, vars: {port: 81}}
+ *
+ * Here `user` is `ann`, since a play that lacks a variable does not count for it. The plays disagree about `port`, so
+ * it is *disputed*: it is left out, with a warning. `viewAsNamed` computes that, and the other exports open the plays.
  */
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import { someNames } from '../../base/text/some-names.js';
@@ -40,7 +45,10 @@ export function openExplainedProject(
 /** The hosts in question, and what the user says about the plays. */
 export interface Subject {
   readonly inventory: OpenInventory;
-  /** The values of the inventory come from here, so its hosts need their variables files for those. */
+  /**
+   * The hosts, with the values that the inventory gives them. Values of variables files count only if these hosts have
+   * them.
+   */
   readonly shown: ResolvedInventory;
   readonly play: PlaybookOptions;
 }
@@ -64,17 +72,17 @@ export function openNamedPlays(
 }
 
 /**
- * A *view* has some hosts with the variables that they see in a play. A play gets one, or several if its hosts start to
- * work at different tasks.
+ * A *view* has some hosts with the variables that they see in one play. A play gets one view, or several if the first
+ * task that does something differs between its hosts. The values that a task outside roles cannot see are removed.
  */
 function viewEachPlay(plays: Plays, hosts: readonly ResolvedHost[]): readonly PlayView[] {
   return plays.listPlanned().flatMap((planned) => {
-    const reached = hosts.filter(({ host }) => appliesTo(planned, host.name) !== 'no');
+    const hostsOfPlay = hosts.filter(({ host }) => appliesTo(planned, host.name) !== 'no');
     return Array.from(
-      groupedBy(reached, ({ host }) => startOf(planned.run(), host.name)),
-      ([scope, alike]) => ({
+      groupedBy(hostsOfPlay, ({ host }) => startOf(planned.run(), host.name)),
+      ([scope, hostsWithSameStart]) => ({
         scope,
-        ...withoutHiddenValues(plays.inventory, plays.view(scope, alike)),
+        ...withoutHiddenValues(plays.inventory, plays.view(scope, hostsWithSameStart)),
       }),
     );
   });
@@ -93,33 +101,34 @@ export async function viewAsNamed(
 ): Promise<NamedView> {
   if (options.playbooks.length === 0)
     return await viewAsPlayDecrypted(inventory, resolved, options);
+  // Where plays would disagree over a value that a task sets, `asAgreeing` counts that value as only possible.
   const plays = asAgreeing(openNamedPlays(inventory, resolved, options));
   const { views, notes } = await plays.withDecrypted(options.openKeyring, () => {
-    const each = viewEachPlay(plays, resolved.hosts);
-    return { views: each, notes: warnOfUncertainty(plays, each, used) };
+    const playViews = viewEachPlay(plays, resolved.hosts);
+    return { views: playViews, notes: warnOfUncertainty(plays, playViews, used) };
   });
   const hostsInPlays = new Set(
     views.flatMap(({ value }) => value.hosts.map(({ host }) => host.name)),
   );
   const withoutPlay = resolved.hosts.filter(({ host }) => !hostsInPlays.has(host.name));
   const playbookDir = options.playbookDir ?? plays.project.plays[0]?.folder.path;
-  const rest = await viewAsPlayDecrypted(
+  const inventoryView = await viewAsPlayDecrypted(
     inventory,
     { ...resolved, hosts: withoutPlay },
     { ...options, playbookDir },
   );
-  const allViews = [...views, rest];
+  const allViews = [...views, inventoryView];
   const { value, disputed } = combineViews(
     resolved,
     allViews.map((view) => view.value),
   );
-  const unread = allViews.flatMap(({ diagnostics }) => diagnostics);
-  const diagnostics = [...lastOfEach(unread, ({ message }) => message), ...notes];
-  const missed = [...disputed].filter(used.isUsed);
-  if (missed.length > 0)
+  const viewDiagnostics = allViews.flatMap(({ diagnostics }) => diagnostics);
+  const diagnostics = [...lastOfEach(viewDiagnostics, ({ message }) => message), ...notes];
+  const disputedAndUsed = [...disputed].filter(used.isUsed);
+  if (disputedAndUsed.length > 0)
     diagnostics.push(
       warnOfUncertainValue(
-        `the plays disagree about ${someNames(missed)}, so no value is shown`,
+        `the plays disagree about ${someNames(disputedAndUsed)}, so no value is shown`,
         explainHelp,
       ),
     );

@@ -1,7 +1,9 @@
 /**
- * Finds the other inventories of a project that read the same `group_vars` or `host_vars`. They are the
- * sources of its environments, and whatever else has the form of an inventory: a file must not be
- * called unused because the search for environments has passed over a test or a sample.
+ * Finds the other inventories of a project that read the same `group_vars` or `host_vars`. `group_vars/db.yml` is not
+ * unused just because `staging.ini` lacks the group `db`, if `production.ini` beside it has that group.
+ *
+ * Any file that has the form of an inventory counts, even a test or a sample that belongs to no environment. A *typed*
+ * inventory is one in this tool's own format, which the command `import` makes from an *ordinary* one in Ansible's.
  */
 import { basename, dirname, join } from 'node:path';
 import { pushAll } from '../../base/data/arrays.js';
@@ -34,9 +36,9 @@ interface Sharing {
 }
 
 /**
- * Returns a function that lists the inventories that read a variables folder, except `sources`. Every inventory reads
- * the folders beside a playbook. `importedHosts` are the hosts of an inventory that may be the result of `import`, and
- * `includedFiles` the files that a typed inventory includes.
+ * Returns a function that lists the inventories that read a variables folder, except `sources`, the inventory in use.
+ * If that is typed, `includedFiles` are the files that it includes, and `importedHosts` are its hosts in case it is the
+ * result of `import`.
  */
 export function findOtherInventories(
   project: Project,
@@ -48,14 +50,15 @@ export function findOtherInventories(
   const ownPaths = sources.map((source) => system.realPath(source));
   const listAll = once(() => listInventories(project, ownPaths));
   const playFolders = once(() => [...new Set(project.plays.map(({ folder }) => folder.path))]);
-  const sharing = new Map<string, Sharing>();
+  const cache = new Map<string, Sharing>();
   return (folder) =>
-    memo(sharing, system.realPath(folder), (target) => {
-      const hasFolder = (parent: string): boolean =>
-        system.realPath(join(parent, basename(folder))) === target;
-      const readers = playFolders().some(hasFolder)
+    memo(cache, system.realPath(folder), (realFolder) => {
+      const holdsThisFolder = (parent: string): boolean =>
+        system.realPath(join(parent, basename(folder))) === realFolder;
+      // Every inventory reads the folders beside a playbook.
+      const readers = playFolders().some(holdsThisFolder)
         ? listAll()
-        : listAll().filter(({ folders }) => folders.some(hasFolder));
+        : listAll().filter(({ folders }) => folders.some(holdsThisFolder));
       const others = withoutIncluded(system, readers, ownPaths[0] ?? '', includedFiles);
       const replaced = findImportSource(project.root, others, importedHosts);
       if (replaced === undefined) return { others };
@@ -82,12 +85,13 @@ export function withoutIncluded(
   const included = new Set(includedFiles.map((path) => system.realPath(path)));
   const isIncluded = ({ source }: OtherInventory): boolean =>
     included.has(system.realPath(source.path));
-  const isNearby = ({ source }: OtherInventory): boolean => isWithin(dirname(entry), source.path);
-  const typed = inventories.filter((other) => !isIncluded(other) && !isOrdinary(other));
+  const isInEntryFolder = ({ source }: OtherInventory): boolean =>
+    isWithin(dirname(entry), source.path);
+  const otherTyped = inventories.filter((other) => !isIncluded(other) && !isOrdinary(other));
   // The includes of the other typed inventories are not read. Any of them may include a file outside the folder of
   // `entry`, but only one within that folder may include a file in it.
   const mayBeShared = (file: OtherInventory): boolean =>
-    typed.some((other) => isNearby(other) || !isNearby(file));
+    otherTyped.some((other) => isInEntryFolder(other) || !isInEntryFolder(file));
   return inventories.filter((other) => !isIncluded(other) || mayBeShared(other));
 }
 
@@ -99,20 +103,20 @@ function listInventories(project: Project, ownPaths: readonly string[]): readonl
   const lookalikes = paths.filter(lookalikeTester(project, ownPaths)).filter(isOther);
   const configs = paths.filter((path) => basename(path) === 'ansible.cfg');
   // Maps each source of an environment to the folders of all sources that it is merged with.
-  const merged = new Map<string, string[]>();
+  const mergedFolders = new Map<string, string[]>();
   for (const { sources } of findEnvironments(files.all, root, [...configs, ...lookalikes])) {
     const folders = findSourceFolders(files.system, sources);
     for (const path of listSourceFiles(files.system, sources))
       if (isOther(files.realPath(path)))
         pushAll(
-          memo(merged, path, () => []),
+          memo(mergedFolders, path, () => []),
           folders,
         );
   }
-  return [...new Set([...lookalikes, ...merged.keys()])].flatMap((path) => {
+  return [...new Set([...lookalikes, ...mergedFolders.keys()])].flatMap((path) => {
     const source = files.readIf(path);
     if (source === undefined || findKind(source) === 'other') return [];
-    const folders = [...pathAndParents(dirname(path)), ...(merged.get(path) ?? [])];
+    const folders = [...pathAndParents(dirname(path)), ...(mergedFolders.get(path) ?? [])];
     return { source, folders, ...readSourceNames(files.all, source) };
   });
 }
@@ -124,8 +128,9 @@ function lookalikeTester(project: Project, ownPaths: readonly string[]): (path: 
   return (path) => {
     const { isInRoles, isInCollections } = classifyPath(project, path);
     const isContent = liesIn(project, path, 'templates', 'files', 'group_vars', 'host_vars');
-    const isForeign = (isContent || isInRoles || isInCollections) && !besideOwn.has(dirname(path));
-    const source = isForeign || isNeverInventory(path) ? undefined : files.readIf(path);
+    const isInUnlikelyPlace =
+      (isContent || isInRoles || isInCollections) && !besideOwn.has(dirname(path));
+    const source = isInUnlikelyPlace || isNeverInventory(path) ? undefined : files.readIf(path);
     const kind = source === undefined || isPasswordFile(source) ? 'other' : findKind(source);
     return kind === 'encrypted'
       ? isNamedLikeInventory(path, besideOwn)
@@ -133,7 +138,7 @@ function lookalikeTester(project: Project, ownPaths: readonly string[]): (path: 
   };
 }
 
-/** A password is one word, and so has the form of an inventory with one host. */
+/** A file such as `.vault_pass` holds one word, and so has the form of an inventory with one host. */
 function isPasswordFile({ path, text }: Source): boolean {
   return (
     /(?:^|[._-]|vault)(?:pass(?:word|wd)?|pw|key)(?:$|[._-])/i.test(basename(path)) &&
@@ -141,7 +146,10 @@ function isPasswordFile({ path, text }: Source): boolean {
   );
 }
 
-/** Nothing else shows whether an encrypted file is an inventory. Passwords and keys have no extension either. */
+/**
+ * Only its name shows whether an encrypted file is an inventory. A name without an extension counts only among
+ * inventories, since passwords and keys have none either.
+ */
 function isNamedLikeInventory(path: string, inventoryFolders: ReadonlySet<string>): boolean {
   const folder = dirname(path);
   const name = basename(path);
@@ -174,12 +182,12 @@ function findImportSource(
     );
     for (const holder of [path, ...folders]) memo(byPath, holder, () => []).push(inventory);
   }
-  const complete = [...byPath]
+  const withAllHosts = [...byPath]
     .filter(([, held]) =>
       hosts.every((host) => held.some((inventory) => inventory.mentions('host_vars', host))),
     )
     .map(([path]) => path);
-  const parents = new Set(complete.map((path) => dirname(path)));
-  const innermost = complete.filter((path) => !parents.has(path));
+  const parents = new Set(withAllHosts.map((path) => dirname(path)));
+  const innermost = withAllHosts.filter((path) => !parents.has(path));
   return innermost.length === 1 ? innermost[0] : undefined;
 }

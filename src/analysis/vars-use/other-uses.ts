@@ -1,6 +1,6 @@
 /**
- * Helps to decide whether the values of a variables file matter to more hosts than the inventory lists for it: a task may
- * add hosts to its group, or it may be a link to the file of another group.
+ * Helps to decide whether a file such as `group_vars/web.yml` matters to more hosts than the inventory lists in `web`.
+ * That is so if `group_by` or `add_host` may add hosts to the group, or if the file is a link to that of another group.
  */
 import { oncePerKey } from '../../base/data/memo.js';
 import { reachableFrom } from '../../base/data/reachable.js';
@@ -17,14 +17,16 @@ export interface GroupRelations {
   readonly mayGrow: (group: string) => boolean;
 }
 
+/** `use` knows the project, and which groups its tasks can create or fill. */
 export function relateGroups(groups: readonly GroupLinks[], use: VarsUse): GroupRelations {
   const children = new Map(groups.map((group) => [group.name, group.children]));
-  // The group of a tag can have several names.
+  // In this tool's own inventory format, one group can have a second name, whose `sameAs` is the main one.
   const mainNames = new Map(groups.map(({ name, sameAs = name }) => [name, sameAs]));
   const toMain = (group: string): string => mainNames.get(group) ?? group;
   const listDescendants = oncePerKey((group): ReadonlySet<string> =>
     reachableFrom([group], (name) => children.get(name)),
   );
+  // Any host that `add_host` creates may end up in `all` and `ungrouped`.
   const mayGrow = (group: string): boolean =>
     group === 'all' || group === 'ungrouped'
       ? listCreated(use.project).some(({ kind }) => kind === 'host')
@@ -36,7 +38,7 @@ export function relateGroups(groups: readonly GroupLinks[], use: VarsUse): Group
   };
 }
 
-/** Whether a layer of variables comes from a file in `group_vars` or `host_vars`. */
+/** Whether a layer, which is one map of variables of a host, comes from a file in `group_vars` or `host_vars`. */
 export function isFileLayer(layer: Layer): layer is FileLayer {
   return 'owner' in layer;
 }

@@ -4,8 +4,9 @@
  *
  *     file: {path: /srv, onwer: app, state: dir}    # `onwer` is no argument, and `dir` no choice of `state`
  *
- * If the installed core is outside our tables, or a collection may provide a module of this name, only near misses and
- * removed words are wrong.
+ * The right words come from our tables of the `oldest` and the `newest` supported ansible-core. If the installed
+ * version is outside that range, or a collection may provide a module of this name, only likely typos and removed words
+ * are wrong.
  */
 import { shortPluginName } from '../../base/text/ansible-names.js';
 import { findMisspelled, nearest } from '../../base/text/suggest.js';
@@ -49,10 +50,10 @@ export function checkCall(vocabulary: Vocabulary, call: CheckedCall): readonly W
   const { project, core } = vocabulary;
   const wrongName = checkName(vocabulary, 'module', call.module);
   const module = shortPluginName(call.module);
-  const words = wrongName ? [] : checkArguments(core, module, call.args);
-  if (wrongName === undefined && words.length === 0) return [];
-  // A short name may mean the module of a searched collection. Each says whether it has one, or gives undefined if it is
-  // not installed.
+  const wrongArguments = wrongName ? [] : checkArguments(core, module, call.args);
+  if (wrongName === undefined && wrongArguments.length === 0) return [];
+  // A short name may mean the module of a searched collection. For each of these, `hasModule` says whether it has such
+  // a module, or gives undefined if it is not installed.
   const inCollections = call.module.includes('.')
     ? []
     : call.listSearched().map((name) => hasModule(project, call.folder, name, module));
@@ -64,8 +65,8 @@ export function checkCall(vocabulary: Vocabulary, call: CheckedCall): readonly W
     return [];
   const mayBeOtherModule = mayBeInCollection && oftenInCollections.has(module);
   // `tabled` means that our tables cover the installed version. An `older` one may still have a removed word.
-  if (core.age === 'tabled' && !mayBeOtherModule) return words;
-  return words.filter((wrong) =>
+  if (core.age === 'tabled' && !mayBeOtherModule) return wrongArguments;
+  return wrongArguments.filter((wrong) =>
     wrong.history === 'removed' ? core.age !== 'older' : isNearMiss(wrong),
   );
 }
@@ -75,49 +76,49 @@ function checkArguments(
   module: string,
   args: CheckedCall['args'],
 ): readonly (WrongArgument | WrongChoice)[] {
-  const spec = core.arguments(module);
-  if (spec === undefined) return [];
+  const choicesByArgument = core.arguments(module);
+  if (choicesByArgument === undefined) return [];
   return args.keys.flatMap((argument): readonly (WrongArgument | WrongChoice)[] => {
-    if (!spec.has(argument)) {
+    if (!choicesByArgument.has(argument)) {
       // Ansible's own arguments start with `_`.
       if (argument.startsWith('_')) return [];
-      const has = (words: Words): boolean => words.arguments(module)?.has(argument) === true;
+      const existsIn = (words: Words): boolean => words.arguments(module)?.has(argument) === true;
       // A keyword such as `when` is indented too far, and not misspelled.
-      const candidates = isTaskKeyword(argument) ? [] : [...spec.keys()];
-      const details = explain(argument, `${module} ${argument}`, candidates, has);
+      const candidates = isTaskKeyword(argument) ? [] : [...choicesByArgument.keys()];
+      const details = explain(argument, `${module} ${argument}`, candidates, existsIn);
       return [{ ...details, kind: 'argument', module }];
     }
     // An argument without choices takes any value.
-    const choices = spec.get(argument);
+    const choices = choicesByArgument.get(argument);
     if (choices === undefined) return [];
     return args
       .listValues(argument)
       .filter((value) => !isChoice(value, choices))
       .map((value) => {
         const word = spellChoice(value);
-        const has = (words: Words): boolean =>
+        const existsIn = (words: Words): boolean =>
           isChoice(value, words.arguments(module)?.get(argument) ?? []);
-        const details = explain(word, `${module} ${argument}=${word}`, choices, has);
+        const details = explain(word, `${module} ${argument}=${word}`, choices, existsIn);
         return { ...details, kind: 'choice', module, argument, choices };
       });
   });
 }
 
 /**
- * Says whether a wrong word is of another version, and what was probably meant. `row` is its key in `removedWords`, and
- * `has` says whether a version has it.
+ * Says whether a wrong word belongs to another version, and what was probably meant. `removedKey` is its key in
+ * `removedWords`, and `existsIn` says whether a version has the word.
  */
 function explain(
   word: string,
-  row: string,
+  removedKey: string,
   candidates: readonly string[],
-  has: (words: Words) => boolean,
+  existsIn: (words: Words) => boolean,
 ): Pick<WrongWord, 'word' | 'intended' | 'history'> {
   // An empty replacement marks a word that was removed without one.
-  const replacement = removedWords.get(row);
-  if (replacement !== undefined || has(oldest))
+  const replacement = removedWords.get(removedKey);
+  if (replacement !== undefined || existsIn(oldest))
     return { word, intended: replacement === '' ? undefined : replacement, history: 'removed' };
-  if (has(newest)) return { word, intended: undefined, history: 'later' };
+  if (existsIn(newest)) return { word, intended: undefined, history: 'later' };
   const longer = candidates.filter((candidate) => isStartOf(word, candidate));
   const intended = longer.length === 1 ? longer[0] : nearest(word, candidates);
   return { word, intended, history: undefined };

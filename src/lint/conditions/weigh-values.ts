@@ -1,13 +1,11 @@
 /**
- * Decides which definitions of a variable can break a condition, if there are several:
+ * From ansible-core 2.19 on, a condition must give a boolean. If a variable has several definitions, this file decides
+ * which of them can reach the condition and break it:
  *
  *     use_tls: ""      # roles/web/defaults/main.yml
  *     use_tls: true    # group_vars/all.yml
  *
  * Here `when: use_tls` is fine, since no host gets the empty string. Its type is then marked with `mayLose`.
- *
- * A value is *sound* if it cannot break a condition. A *ranking* lists the values that one host may have at the task,
- * highest first.
  */
 import type { Definition } from '../../analysis/search/definitions.js';
 import type { Candidates } from '../../analysis/traces/task-values.js';
@@ -19,6 +17,9 @@ interface TypedValue {
   readonly definition: Definition;
   readonly possibles: readonly PossibleType[];
 }
+
+/** The values that one host may have at the task, highest precedence first. */
+type Ranking = readonly TypedValue[];
 
 /** What is known about the way from the places that set a variable to a condition. */
 interface WayToCondition {
@@ -32,58 +33,65 @@ interface WayToCondition {
 
 /**
  * Returns the types of all definitions, which `read` gives. A definition counts if some host gets it at the task,
- * unless one that may be a boolean may override it there. The types of the other definitions, and of the `replaced`
- * ones, get `mayLose`: they cause no finding, and only affect its wording and its advice.
+ * unless a value that cannot break the condition may override it there. `replaced` are the definitions that an earlier
+ * task of the same file certainly replaces. Their types, and those of the definitions that do not count, get `mayLose`:
+ * they cause no finding, and only affect its wording and its advice.
  */
 export function weighValues(
   [definitions, replaced]: readonly [readonly Definition[], readonly Definition[]],
   read: (definition: Definition) => readonly PossibleType[],
-  { listCandidates, runsWith, needsRun }: WayToCondition,
+  way: WayToCondition,
 ): readonly PossibleType[] {
   if (definitions.length === 0) return [{ type: 'undefined' }];
   const values = definitions.map((definition) => ({ definition, possibles: read(definition) }));
-  const areAllSound = values.every(isSound);
-  // Running the plays is costly, so it is done only if a value is suspect and the files leave a doubt.
-  const candidates =
-    !areAllSound && (values.length > 1 || definitions.some(needsRun)) ? listCandidates() : [];
-  // Asked only if no run gives the task a value. If a play does run the task, a value that needs a run has not reached
-  // it.
-  const mayReachTask = ({ definition }: TypedValue): boolean =>
-    areAllSound || (runsWith(definition) && !(candidates.length > 0 && needsRun(definition)));
-  // If no run gives the task a value, one ranking has all values that may reach it.
-  const rankings = candidates.some((ranked) => ranked.length > 0)
-    ? candidates.flatMap((ranked) => findValues(ranked, values))
-    : [values.filter(isLoaded).filter(mayReachTask)];
+  const rankings = listRankings(values, way);
   const counted = new Set(rankings.flatMap(listCounted));
-  const lose = (possible: PossibleType): PossibleType => ({ ...possible, mayLose: true });
+  const markAsLosing = (possible: PossibleType): PossibleType => ({ ...possible, mayLose: true });
   // The defaults of roles come last, since a message names the first value that counts.
   const weighed = values
     .toSorted((a, b) => Number(isDefault(a)) - Number(isDefault(b)))
     .flatMap((value) => {
-      if (!counted.has(value)) return value.possibles.map(lose);
-      // If some host has a higher kind of definition, an empty value may be filled wherever it matters. It then loses
-      // its `isTrue: false`, since it is not certainly false.
-      const isStrongest = rankings.every(
+      if (!counted.has(value)) return value.possibles.map(markAsLosing);
+      // A default such as `""` may be filled in wherever it matters, if some host has a higher kind of definition. The
+      // value is then not certainly false, and loses its `isTrue: false`.
+      const isOfHighestKind = rankings.every(
         ([first = value]) => first.definition.kind === value.definition.kind,
       );
       return value.possibles.map((possible) =>
-        isStrongest || possible.isTrue ? possible : { ...possible, isTrue: undefined },
+        isOfHighestKind || possible.isTrue ? possible : { ...possible, isTrue: undefined },
       );
     });
-  return limited([...weighed, ...replaced.flatMap(read).filter(isBroken).map(lose)]);
+  // `limited` replaces a list that is too long with the type `unknown`.
+  return limited([...weighed, ...replaced.flatMap(read).filter(isBroken).map(markAsLosing)]);
+}
+
+/** The rankings of all hosts. If no play gives the task a value, a single ranking has all values that may reach it. */
+function listRankings(
+  values: readonly TypedValue[],
+  { listCandidates, runsWith, needsRun }: WayToCondition,
+): readonly Ranking[] {
+  const areAllSound = values.every(isSound);
+  // Running the plays is costly, so it is done only if a value may break the condition and the files leave a doubt.
+  const isRunNeeded =
+    !areAllSound && (values.length > 1 || values.some(({ definition }) => needsRun(definition)));
+  const candidatesOfHosts = isRunNeeded ? listCandidates() : [];
+  if (candidatesOfHosts.some((candidates) => candidates.length > 0))
+    return candidatesOfHosts.flatMap((candidates) => toRankings(candidates, values));
+  // If a play does run the task, and has given it no value, then a value that needs a run has not reached it.
+  const mayReachTask = ({ definition }: TypedValue): boolean =>
+    areAllSound ||
+    (runsWith(definition) && !(candidatesOfHosts.length > 0 && needsRun(definition)));
+  return [values.filter(isLoaded).filter(mayReachTask)];
 }
 
 /**
- * Turns the candidates of one host into rankings of values. A candidate is the place of a value, or one of two words.
- * `tasks` stands for any task that may have run before. `inventory` stands for what the inventory may give a host that
- * it does not list. Each value of the inventory then gives a ranking of its own, and only a value for the group `all`
- * hides the defaults of roles.
+ * Turns the candidates of one host into rankings. A candidate is the place of a value, or one of two words:
+ * - `tasks` stands for any task that may have run before.
+ * - `inventory` stands for what the inventory may give a host that it does not list. Each value of the inventory then
+ *   gives a ranking of its own, and only a value for the group `all` hides the defaults of roles.
  */
-function findValues(
-  candidates: Candidates,
-  values: readonly TypedValue[],
-): readonly (readonly TypedValue[])[] {
-  const toRanking = (places: Candidates): readonly TypedValue[] =>
+function toRankings(candidates: Candidates, values: readonly TypedValue[]): readonly Ranking[] {
+  const toRanking = (places: Candidates): Ranking =>
     places.flatMap((place) =>
       values.filter((typed) => {
         const { kind, span, value = span } = typed.definition;
@@ -104,10 +112,11 @@ function findValues(
 }
 
 /**
- * The values of a ranking that count, which are those down to the first sound one. Above that one, a value that a task
- * or prompt sets is left out unless it is a word such as `yes`: such a task mostly uses the name for something else.
+ * The values of a ranking that count, which are those down to the first one that cannot break the condition. Above that
+ * one, a value that a task or prompt sets is left out, since such a task mostly uses the name for something else. It
+ * stays if it is a string such as `yes` (`isFlag`).
  */
-function listCounted(ranked: readonly TypedValue[]): readonly TypedValue[] {
+function listCounted(ranked: Ranking): readonly TypedValue[] {
   const firstSound = ranked.findIndex(isSound);
   if (firstSound < 0) return ranked;
   return ranked

@@ -23,9 +23,11 @@ export function findMisspelledSettings(
   { hosts, typed }: LintInputs,
 ): readonly Foldable[] {
   const variables = [...listVariables(files, hosts), ...listTransportOptions(hosts)];
-  const validated = typed?.resolution.silencing?.unfiltered ?? typed?.resolution.diagnostics ?? [];
-  const isReported = ({ entry }: Variable): boolean =>
-    validated.some(
+  // An inventory in this tool's own format (`typed`) was checked by `validate`. Its silenced warnings count too.
+  const validateWarnings =
+    typed?.resolution.silencing?.unfiltered ?? typed?.resolution.diagnostics ?? [];
+  const isReportedByValidate = ({ entry }: Variable): boolean =>
+    validateWarnings.some(
       ({ code, span }) =>
         code === 'check/similar-variable' &&
         span.source === entry.source &&
@@ -35,12 +37,15 @@ export function findMisspelledSettings(
     const settings = listSimilarSettings(name);
     if (settings.length === 0 || isRead(files, name) || isOfPlugin(files, name)) return [];
     // `validate` reports a name once, at one of its places.
-    if (places.some(isReported)) return [];
+    if (places.some(isReportedByValidate)) return [];
     return places.flatMap((variable) => checkVariable(variable, settings));
   });
 }
 
-/** The variables that the transports of a typed inventory set. Lists each place once, however many hosts it applies to. */
+/**
+ * The variables that a typed inventory sets through `transport`, its section for connections. Lists each place once,
+ * however many hosts it applies to.
+ */
 function listTransportOptions(hosts: LintedHosts | undefined): readonly Variable[] {
   const options = new Map<string, Variable>();
   for (const { layers } of hosts?.views.all[0]?.listHosts() ?? [])
@@ -51,6 +56,7 @@ function listTransportOptions(hosts: LintedHosts | undefined): readonly Variable
   return [...options.values()];
 }
 
+/** The settings that are one typo away from a name, or that differ from it only in case. */
 function listSimilarSettings(name: string): readonly string[] {
   // An underscore in front turns a setting off, or makes a private name.
   if (settingNames.has(name) || name.startsWith('_')) return [];
@@ -62,7 +68,10 @@ function listSimilarSettings(name: string): readonly string[] {
   );
 }
 
-/** A computed name does not count: `'ansible_' ~ interface` is common, and fits every setting. */
+/**
+ * Whether the project reads the name. A computed name does not count: `'ansible_' ~ interface` is common, and fits
+ * every setting.
+ */
 function isRead({ project, sources }: LintedFiles, name: string): boolean {
   return findWrittenUses(project, name, sources).some(({ how }) => how !== 'computed');
 }
@@ -79,17 +88,20 @@ function checkVariable(
   { name, layer, entry }: Variable,
   settings: readonly string[],
 ): Foldable | [] {
-  // No setting is a list or a map. `ansible_users: [ann, bob]` may be for a role that is not installed.
+  // No setting is a list or a map. `ansible_users: [ann, bob]` may be for a role that is not installed. A value with a
+  // YAML anchor may be there for its aliases.
   if (entry.value.kind === 'list' || entry.value.kind === 'map' || holdsAnchor(entry)) return [];
-  const [meant, ...rivals] = settings.filter((setting) => !findEntry(layer.vars, setting));
+  const [meant, ...otherCandidates] = settings.filter((setting) => !findEntry(layer.vars, setting));
   if (meant === undefined) return [];
   const message = `\`${name}\` has no effect: Ansible has no such setting, and nothing reads it`;
-  const help = suggestName(name, meant, { rivals });
+  const help = suggestName(name, meant, { rivals: otherCandidates });
   const finding = diagnostic('lint/misspelled-setting', entry, message, { help });
   return {
     diagnostic: hideSecret(finding, entry, meant),
-    // `lint/unread-variable` skips the names that start with `ansible_`, but may report `anisble_host`.
+    // This finding is dropped if `lint/unread-variable` reports the same place. That rule skips the names that start
+    // with `ansible_`, but may report `anisble_host`.
     explainedBy: name.startsWith('ansible_') ? [] : [{ ...finding, code: 'lint/unread-variable' }],
+    // All places of one name are joined into one finding.
     fold: { key: name, name, describe: () => message },
   };
 }

@@ -29,6 +29,11 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { plain } from '../finding.js';
 import { listVarsOfPlays } from '../plays/ask-project.js';
 
+/** The kinds of definitions that may replace any written value before something reads it. */
+const kindsSetByTasks = /^(?:set_fact|register|include_vars|vars_prompt|loop_var)$/;
+/** The kinds of definitions that replace a value of the inventory. */
+const kindsSetByPlays = /^(?:play_vars|import_vars|vars_files|role_(?:vars|params|entry_vars))$/;
+
 export function findSelfReferences(files: LintedFiles, hosts: LintedHosts): readonly Foldable[] {
   const { project } = files;
   const isSetAs = (name: string, ...kinds: RegExp[]): boolean =>
@@ -38,32 +43,29 @@ export function findSelfReferences(files: LintedFiles, hosts: LintedHosts): read
   // Whether `include_vars` loads a missing or encrypted file, which may replace the value.
   const mayBeIncluded = (entry: Entry): boolean =>
     includesUnreadFile({ project, sources: files.sources }, entry);
-  // `isPassed` is true for a name that the project passes with `-e`.
+  // `isPassed` is true for a name that is passed with `-e`. A cycle that a play or task may override is only a hint.
   const inInventory = listCycles(hosts)
     .filter(([, names]) => !names.some((name) => isPassed(project, name)))
     .map(([entry, names]) => {
-      const mayLose = mayBeIncluded(entry) || names.some((name) => isSetAs(name, byTasks, byPlays));
-      return hintIf(mayLose, report(entry, names));
+      const mayBeOverridden =
+        mayBeIncluded(entry) ||
+        names.some((name) => isSetAs(name, kindsSetByTasks, kindsSetByPlays));
+      return hintIf(mayBeOverridden, report(entry, names));
     });
   const inPlays = listWinningInPlays(project, hosts)
     .filter(
       (entry) =>
-        !isSetAs(entry.key, byTasks) && !isPassed(project, entry.key) && !mayBeIncluded(entry),
+        !isSetAs(entry.key, kindsSetByTasks) &&
+        !isPassed(project, entry.key) &&
+        !mayBeIncluded(entry),
     )
     .map((entry) => report(entry, [entry.key]));
   return [...inInventory, ...inPlays].map(plain);
 }
 
-/** The kinds of definitions that may replace any written value before something reads it. */
-const byTasks = /^(?:set_fact|register|include_vars|vars_prompt|loop_var)$/;
-/** The kinds of definitions that replace a value of the inventory. */
-const byPlays = /^(?:play_vars|import_vars|vars_files|role_(?:vars|params|entry_vars))$/;
-
-/**
- * Whether a value reads its own variable. `db.url` may read `db.host`, so a read of another key does not count. `path`
- * is where the template stands in the value, and `keys` are the keys that it reads.
- */
+/** Whether a value reads its own variable. `db.url` may read `db.host`, so a read of another key does not count. */
 function refersToItself({ key, value }: Entry): boolean {
+  // For `db: {url: "{{ db.host }}"}`, the template stands at the `path` [url], and reads the `keys` [host] of `db`.
   return listNeeded(value).some(
     ({ name, keys, path }) =>
       name === key && keys.slice(0, path.length).every((step, at) => step.key === String(path[at])),
@@ -88,12 +90,12 @@ function listCycles(linted: LintedHosts): readonly (readonly [Entry, readonly st
   );
   for (const { name, entry, listHosts } of values) {
     const isDirect = refersToItself({ ...entry, key: name });
-    if (reported.has(entry) || (!isDirect && findWayBack(name, listPossibleNext) === undefined))
+    if (reported.has(entry) || (!isDirect && findCycle(name, listPossibleNext) === undefined))
       continue;
     for (const host of listHosts()) {
       const names = isDirect
         ? [name]
-        : findWayBack(name, (next) => listReadNames(findWinner(host, next)));
+        : findCycle(name, (next) => listReadNames(findWinner(host, next)));
       if (names === undefined) continue;
       cycles.set(entry, names);
       // A cycle is reported once, and not again at each of its other values.
@@ -109,16 +111,17 @@ function listReadNames(entry: Entry | undefined): readonly string[] {
 }
 
 /** The shortest chain of names that leads from `start` back to it. */
-function findWayBack(
+function findCycle(
   start: string,
   listNext: (name: string) => Iterable<string>,
 ): readonly string[] | undefined {
-  const ways = new Map([[start, [start]]]);
-  for (const [name, way] of ways)
-    for (const next of way.length > maxChain ? [] : listNext(name)) {
-      if (next === start) return way;
-      if (ways.size > maxSteps) return undefined;
-      if (!ways.has(next)) ways.set(next, [...way, next]);
+  const chainsTo = new Map([[start, [start]]]);
+  // A search by breadth: the loop also visits the names that it adds.
+  for (const [name, chain] of chainsTo)
+    for (const next of chain.length > maxChain ? [] : listNext(name)) {
+      if (next === start) return chain;
+      if (chainsTo.size > maxSteps) return undefined;
+      if (!chainsTo.has(next)) chainsTo.set(next, [...chain, next]);
     }
   return undefined;
 }
@@ -129,44 +132,44 @@ const listSelfReading = oncePerObject(({ entries }: MapNode): readonly Entry[] =
 
 /** The variables of plays, roles and tasks that read themselves, and that nothing overrides for some host. */
 function listWinningInPlays(project: Project, linted: LintedHosts): readonly Entry[] {
-  const ofTasks = (scope: TaskScope): readonly Entry[] =>
+  const listInTaskVars = (scope: TaskScope): readonly Entry[] =>
     listTasks(project, scope, mayReferToItself).flatMap(({ vars }) =>
       vars.flatMap(listSelfReading),
     );
-  const hasAny =
+  const anyReadsItself =
     listVarsOfPlays(project).some(({ vars }) => listSelfReading(vars).length > 0) ||
-    listDistinctScopes(project).some((scope) => ofTasks(scope).length > 0);
+    listDistinctScopes(project).some((scope) => listInTaskVars(scope).length > 0);
   const winners = new Set<Entry>();
-  // A view is a scope (a role in a play, or the play's own tasks) with its `certain` hosts, and with its
-  // maps of variables, which rank `below` or `above` those of the inventory.
-  for (const view of hasAny ? scopeViewer(project, linted)() : []) {
+  // A view is a role in a play, or the play's own tasks. `certain` are the hosts to which the play certainly applies.
+  // `below` and `above` are its maps of variables that rank below and above the inventory. A map with a `condition`
+  // only may apply, and one with a `gap` could not be read.
+  for (const view of anyReadsItself ? scopeViewer(project, linted)() : []) {
     if (view.certain.length === 0) continue;
-    const sources = [...view.below, ...view.above];
+    const maps = [...view.below, ...view.above];
     // Finds the highest map that sets a name, or that was not read. Some versions of Ansible apply the `vars` of a role
-    // entry a second time, and that conditional copy of `asked` does not count.
-    const findTop = (name: string, asked?: PlayLayer): PlayLayer | undefined =>
-      sources.findLast(
+    // entry a second time, and that conditional copy of `candidate` does not count against it.
+    const findHighestMap = (name: string, candidate?: PlayLayer): PlayLayer | undefined =>
+      maps.findLast(
         (other) =>
-          (other.vars !== asked?.vars || other.condition === undefined) &&
+          (other.vars !== candidate?.vars || other.condition === undefined) &&
           (other.gap !== undefined || findEntry(other.vars, name)),
       );
     const inventoryLacks = ({ layers }: HostLayers, name: string): boolean =>
       !layers.some(({ isUnread }) => isUnread) && findDecidingLayer(layers, name) === undefined;
     // The defaults of a role win only on a host for which the inventory sets no value.
-    const wins = (source: PlayLayer, name: string): boolean =>
-      findTop(name, source) === source &&
-      (source.kind !== 'role_defaults' || view.certain.some((host) => inventoryLacks(host, name)));
-    for (const source of sources.filter(({ condition }) => condition === undefined))
-      for (const entry of listSelfReading(source.vars))
-        if (wins(source, entry.key)) winners.add(entry);
+    const wins = (map: PlayLayer, name: string): boolean =>
+      findHighestMap(name, map) === map &&
+      (map.kind !== 'role_defaults' || view.certain.some((host) => inventoryLacks(host, name)));
+    for (const map of maps.filter(({ condition }) => condition === undefined))
+      for (const entry of listSelfReading(map.vars)) if (wins(map, entry.key)) winners.add(entry);
     // Of these maps, only the parameters of a role beat the `vars` of a task.
-    for (const entry of ofTasks(view.scope))
-      if (findTop(entry.key)?.kind !== 'role_params') winners.add(entry);
+    for (const entry of listInTaskVars(view.scope))
+      if (findHighestMap(entry.key)?.kind !== 'role_params') winners.add(entry);
   }
   return [...winners];
 }
 
-/** A quick test for a key that comes again in a template on its line, or that has a block scalar. */
+/** Matches a key that comes again in a template on its line, as in `port: "{{ port }}"`, or a block scalar. */
 const repeatsKey = /\b(\w{1,100})["']?: [^\n]{0,300}?\{[{%][^\n]{0,300}?\b\1\b|: [>|]/;
 const mayReferToItself = (text: string): boolean => text.includes('vars:') && repeatsKey.test(text);
 

@@ -1,6 +1,7 @@
 /**
- * Lists the values of an inventory that have templates, each with the hosts on which it wins over all other values of
- * the inventory. The rules on undefined variables and self-references start from these.
+ * Lists the values of an inventory that have templates, such as `url: "https://{{ domain }}"` in `group_vars/web.yml`,
+ * each with the hosts on which it wins over all other values of the inventory. The rules on undefined variables and
+ * self-references start from these.
  */
 import { findDecidingLayer } from '../../ansible/layers/fold.js';
 import { findSpellings } from '../../ansible/layers/spellings.js';
@@ -13,7 +14,7 @@ import type { HostLayers } from '../play-views.js';
 import { isOfInventory } from '../plays/inventory-variables.js';
 
 export interface TemplatedValue {
-  /** Its name in Ansible. */
+  /** The name under which Ansible sees the variable. It can differ from the key that the inventory writes. */
   readonly name: string;
   readonly entry: Entry;
   /**
@@ -33,17 +34,19 @@ interface TemplatedValues {
 
 export const listTemplated = oncePerObject(({ views, resolved }: LintedHosts): TemplatedValues => {
   const { nameInAnsible, nameInInventory } = findSpellings(resolved.inventory);
+  // The `layers` of a host are the maps of variables that apply to it, lowest precedence first.
   const findWinner: TemplatedValues['findWinner'] = ({ layers }, name) => {
-    const top = findDecidingLayer(layers, nameInInventory(name));
-    const entry = top && findEntry(top.vars, nameInInventory(name));
+    const highestLayer = findDecidingLayer(layers, nameInInventory(name));
+    const entry = highestLayer && findEntry(highestLayer.vars, nameInInventory(name));
     return entry?.value.kind === 'unset' ? undefined : entry;
   };
-  const all = views.all.flatMap((view) => view.listHosts());
-  const byMap = new Map<MapNode, { layer: Layer; hosts: HostLayers[] }>();
-  for (const host of all)
+  const allHosts = views.all.flatMap((view) => view.listHosts());
+  const hostsByMap = new Map<MapNode, { layer: Layer; hosts: HostLayers[] }>();
+  for (const host of allHosts)
     for (const layer of host.layers)
-      memo(byMap, layer.vars, () => ({ layer, hosts: [] })).hosts.push(host);
-  const values = [...byMap].flatMap(([vars, { layer, hosts }]) =>
+      memo(hostsByMap, layer.vars, () => ({ layer, hosts: [] })).hosts.push(host);
+  const values = [...hostsByMap].flatMap(([vars, { layer, hosts }]) =>
+    // Maps that come from plays and roles, or that are generated, are left out.
     (isOfInventory(layer) && containsTemplate(vars) ? vars.entries : [])
       .filter(({ value }) => containsTemplate(value))
       .map((entry): TemplatedValue => {
@@ -52,8 +55,10 @@ export const listTemplated = oncePerObject(({ views, resolved }: LintedHosts): T
         return { name, entry, listHosts: once(() => hosts.filter(wins)) };
       }),
   );
-  const common = [...byMap].filter(([, { hosts }]) => hosts.length === all.length);
+  const mapsOfAllHosts = [...hostsByMap].filter(
+    ([, { hosts }]) => hosts.length === allHosts.length,
+  );
   const isSetForAll = (name: string): boolean =>
-    common.some(([vars]) => findEntry(vars, nameInInventory(name)));
+    mapsOfAllHosts.some(([vars]) => findEntry(vars, nameInInventory(name)));
   return { values, findWinner, isSetForAll };
 });

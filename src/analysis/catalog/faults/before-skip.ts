@@ -1,7 +1,12 @@
 /**
- * Finds the fault of a task that fails although its `when` is false, because Ansible meets the problem before it skips
- * the task. There are three cases: its module does not exist, its `delegate_to` cannot be evaluated, or the false
- * result is no boolean, such as an empty list. The last two fail only from ansible-core 2.19 on.
+ * Finds out whether a task fails although its `when` is false, because Ansible meets a problem before it skips the
+ * task:
+ *
+ *     - {coppy: {src: a, dest: b}, when: false}                     # the module does not exist
+ *     - {ping: {}, delegate_to: "{{ undefined }}", when: false}     # `delegate_to` cannot be evaluated
+ *     - {ping: {}, when: users}                                     # with `users: []`, the result is no boolean
+ *
+ * The last two fail only from ansible-core 2.19 on. A `Fault` describes such a failure.
  */
 import { findEntryDoubts, hasFlag } from '../../plays/conditions.js';
 import { describeDoubts } from '../../plays/open-conditions.js';
@@ -19,8 +24,8 @@ import type { TaskJob } from '../job.js';
 import type { OpenCondition } from '../../host-files/model.js';
 
 /**
- * If such a task fails, this gives the fields of the call that stands for the failure. `scope` has the item that is
- * skipped, unless `isWholeTask` says that all items are.
+ * `job` is a skipped task on one host. If it fails anyway, this gives the fields of a call that only stands for the
+ * failure. `scope` has the variables with the item that is skipped, unless `isWholeTask` says that all items are.
  */
 export function failBeforeSkip(
   job: TaskJob,
@@ -29,31 +34,34 @@ export function failBeforeSkip(
 ): Partial<Call> | undefined {
   const { step, host } = job;
   const unknownModule = findUnknownModule(step);
-  // Set if a `when` gives no boolean.
-  const refusal = findRefusedCondition(job, scope);
+  const nonBoolean = findRefusedCondition(job, scope);
+  // A task with the tag `never` is left out before `delegate_to` is evaluated.
   const evaluatesDelegate = delegatesFirst(job) && !listTags(step).includes('never');
-  if (unknownModule === undefined && refusal === undefined && !evaluatesDelegate) return undefined;
-  // The first item that the loop certainly has. A task without a loop has one such pass.
-  const firstPass = readItems(job, step, host).passes.find(({ doubt }) => doubt === undefined);
+  if (unknownModule === undefined && nonBoolean === undefined && !evaluatesDelegate)
+    return undefined;
+  // The first iteration that certainly happens. A task without a loop has one.
+  const firstIteration = readItems(job, step, host).passes.find(({ doubt }) => doubt === undefined);
   // Without items, Ansible loads the module but evaluates nothing.
-  if (unknownModule === undefined && firstPass === undefined) return undefined;
+  if (unknownModule === undefined && firstIteration === undefined) return undefined;
   const findInDelegate = (): Fault | undefined => {
-    const ofItem = isWholeTask ? job.openScope(firstPass?.locals) : scope;
-    return findFailingKeyword(job, ofItem, ['delegate_to']);
+    const itemScope = isWholeTask ? job.openScope(firstIteration?.locals) : scope;
+    return findFailingKeyword(job, itemScope, ['delegate_to']);
   };
   const faultBeforeWhen = unknownModule ?? (evaluatesDelegate ? findInDelegate() : undefined);
-  if (faultBeforeWhen === undefined && refusal === undefined) return undefined;
-  // The conditions that only a run decides on the way to the failure.
-  const ofIncludes = describeDoubts(job, findEntryDoubts(step, host) ?? []).map((doubt) => ({
+  if (faultBeforeWhen === undefined && nonBoolean === undefined) return undefined;
+  // Only a run decides whether the host enters the play and the includes around the task, under these conditions.
+  const conditionsAround = describeDoubts(job, findEntryDoubts(step, host) ?? []).map((doubt) => ({
     ...doubt,
     inputs: [],
   }));
-  const conditions = [...ofIncludes, ...(faultBeforeWhen ? [] : (refusal?.open ?? []))];
-  const fault = placeFault(faultBeforeWhen ?? toRefusalFault(step, refusal), step, conditions);
+  // Ansible gets to a `when` that gives no boolean only if the earlier ones hold. `open` has the undecided ones.
+  const conditions = [...conditionsAround, ...(faultBeforeWhen ? [] : (nonBoolean?.open ?? []))];
+  const fault = placeFault(faultBeforeWhen ?? toRefusalFault(step, nonBoolean), step, conditions);
   return {
+    // The module is not run, so the call has no arguments.
     isIdle: true,
     conditions,
-    refusal: faultBeforeWhen ? undefined : refusal,
+    refusal: faultBeforeWhen ? undefined : nonBoolean,
     // Nothing catches an unknown module, since Ansible refuses it when it loads the task.
     fault: fault && unknownModule ? { ...fault, isCaught: false } : fault,
   };

@@ -1,7 +1,11 @@
 /**
- * Collects the *refusals* (the reasons why Ansible does not load a file) in all that Ansible loads at once: a playbook
- * with its imports and roles, or what an include leads to. Conditions do not matter for loading. An import whose name
- * is not certain is not followed.
+ * Says why Ansible would refuse to load a playbook, a role or an included file. Each reason is a *refusal*, such as a
+ * misspelled keyword. `check-file.ts` checks one file, and this file visits all that Ansible loads together with it:
+ *
+ *     - import_tasks: setup.yml    # a mistake in setup.yml stops the whole playbook,
+ *       when: false                # since conditions do not matter for loading
+ *
+ * An import whose name is not certain is not followed.
  */
 import { pushAll, addIfNew } from '../../../base/data/arrays.js';
 import { memo } from '../../../base/data/memo.js';
@@ -21,12 +25,15 @@ import type { Form, Refusal } from './model.js';
 
 /** A file, with what is needed to follow its imports. */
 interface LoadedFile {
+  /** Its path, and the role and folder in which the files that it names are looked for. */
   readonly place: SearchStart;
+  /** Where the roles that it names are looked for. */
   readonly search: RoleSearch;
+  /** What Ansible loads it as, such as `tasks` or `handlers`. */
   readonly form: Form;
 }
 
-interface Loaded {
+interface LoadProblems {
   readonly refusals: readonly Refusal[];
   /** The files that could not be checked, because they are no valid YAML or no list of tasks. */
   readonly gaps: readonly Gap[];
@@ -39,39 +46,41 @@ export interface MissingRole {
   readonly play: Play;
 }
 
-const ofPlaybooks = new WeakMap<Playbook, Loaded>();
-const ofPlays = new WeakMap<Play, Loaded>();
+const ofPlaybooks = new WeakMap<Playbook, LoadProblems>();
+const ofPlays = new WeakMap<Play, LoadProblems>();
 
 /**
- * Collects the refusals of a playbook, with its imports and roles. If the user has not named the file and it shows no
- * evident play, it may be data, and gets none.
+ * Collects the refusals of a playbook, with its imports and roles. A file that the user has not named, and that shows
+ * no evident play, may be mere data. It gets no refusals.
  */
-export function loadPlaybook(project: Project, playbook: Playbook): Loaded {
+export function loadPlaybook(project: Project, playbook: Playbook): LoadProblems {
   return memo(ofPlaybooks, playbook, () => {
     const roots = playbook.paths.flatMap((path) => project.files.parseIf(path).root ?? []);
     if (!project.isNamed && !roots.some((root) => isEvidentPlaybook(project, root)))
       return { refusals: [], gaps: [], missingRoles: [] };
     const findings = roots.map((root) => checkFile(root, 'playbook'));
-    const forms = new Map(
+    const formsOfImports = new Map(
       findings.flatMap(({ imports }) => imports.map(({ node, form }) => [node, form] as const)),
     );
-    const parts = [...new Set(playbook.plays)].map((play) =>
-      memo(ofPlays, play, () => collect(project, play, listInPlay(project, play, forms))),
+    const problemsOfPlays = [...new Set(playbook.plays)].map((play) =>
+      memo(ofPlays, play, () =>
+        checkWithImports(project, play, listInPlay(project, play, formsOfImports)),
+      ),
     );
     return {
-      refusals: [...new Set([...findings, ...parts].flatMap(({ refusals }) => refusals))],
-      gaps: distinctGaps(parts.flatMap(({ gaps }) => gaps)),
-      missingRoles: parts.flatMap(({ missingRoles }) => missingRoles),
+      refusals: [...new Set([...findings, ...problemsOfPlays].flatMap(({ refusals }) => refusals))],
+      gaps: distinctGaps(problemsOfPlays.flatMap(({ gaps }) => gaps)),
+      missingRoles: problemsOfPlays.flatMap(({ missingRoles }) => missingRoles),
     };
   });
 }
 
 export function listRoleRefusals(project: Project, play: Play, use: RoleUse): readonly Refusal[] {
-  return collect(project, play, [use]).refusals;
+  return checkWithImports(project, play, [use]).refusals;
 }
 
 export function listFileRefusals(play: Play, file: LoadedFile): readonly Refusal[] {
-  return collect(file.place.project, play, [file]).refusals;
+  return checkWithImports(file.place.project, play, [file]).refusals;
 }
 
 /** The refusals in the `defaults` and `vars` that one use of a role loads. Those of its dependencies are left out. */
@@ -86,8 +95,9 @@ export function listVariableRefusals(
     .flatMap((root) => checkFile(root, 'variables').refusals);
 }
 
-/** Most files of variables start with a key, which their text shows without parsing it. */
+/** Whether a file of variables must be parsed to see if it is a map. Most start with a key such as `port: 80`. */
 function mayBeNoMap(text: string): boolean {
+  // The first line that is not empty, indented, a comment or `---`.
   const [firstLine = ''] = /^(?!---|#|\s).+/m.exec(text) ?? [];
   return !/^\w+:(?:\s|$)/.test(firstLine) && !isVaultText(text);
 }
@@ -99,14 +109,14 @@ function mayBeNoMap(text: string): boolean {
 type Part = RoleUse | LoadedFile | Gap;
 
 /** Checks these parts, and all that they import. */
-function collect(project: Project, play: Play, first: readonly Part[]): Loaded {
+function checkWithImports(project: Project, play: Play, starts: readonly Part[]): LoadProblems {
   const { files } = project;
   const refusals: Refusal[] = [];
   const gaps: Gap[] = [];
   const missingRoles: MissingRole[] = [];
   const seen = new Set<string>();
   // This function and `checkRole` each record the refusals of one part, and return the parts that it leads to.
-  const checkLoaded = (file: LoadedFile): readonly Part[] => {
+  const checkLoadedFile = (file: LoadedFile): readonly Part[] => {
     const { place, form } = file;
     const { root, gap } = files.parseIf(place.file);
     if (gap?.kind === 'invalid') gaps.push(gap);
@@ -125,11 +135,11 @@ function collect(project: Project, play: Play, first: readonly Part[]): Loaded {
     return listInRole(project, play, use);
   };
   // The queue grows while it is read, so that a long chain of imports needs no deep stack.
-  const queue = [...first];
+  const queue = [...starts];
   for (const part of queue)
     if (isGap(part)) missingRoles.push({ gap: part, play });
     else if (addIfNew(seen, identify(project, part)))
-      pushAll(queue, 'form' in part ? checkLoaded(part) : checkRole(part));
+      pushAll(queue, 'form' in part ? checkLoadedFile(part) : checkRole(part));
   return { refusals: [...new Set(refusals)], gaps, missingRoles };
 }
 
@@ -141,13 +151,19 @@ function identify({ files }: Project, part: RoleUse | LoadedFile): string {
 }
 
 /**
- * The roles and files that a play loads itself. `forms` says for each of its imports whether it is a task or a handler.
+ * The roles and files that a play loads itself. `formsOfImports` says for each of its imports whether it is a task or a
+ * handler.
  */
-function listInPlay(project: Project, play: Play, forms: ReadonlyMap<Node, Form>): readonly Part[] {
+function listInPlay(
+  project: Project,
+  play: Play,
+  formsOfImports: ReadonlyMap<Node, Form>,
+): readonly Part[] {
+  // `entries` are the items of `roles` that were found, and `gaps` all that the play names and that was not read.
   const { entries, search, gaps } = linksOf(project, play);
   const place = startOfPlay(project, play);
   const imported = tasksOfPlay(play).flatMap((task) => {
-    const form = forms.get(task.node);
+    const form = formsOfImports.get(task.node);
     return form === undefined ? [] : listImported(task, { place, search, form });
   });
   return [...entries, ...selectMissing(gaps, nodeAt(play.node, 'roles')), ...imported];
@@ -179,7 +195,7 @@ function selectMissing(gaps: readonly Gap[], list: Node | undefined): readonly G
   );
 }
 
-/** What a task imports. `isGuess` is true if the name of its file is a template, which is not followed. */
+/** The role or files that a task imports. */
 function listImported(task: Task, { place, search, form }: LoadedFile): readonly Part[] {
   if (task.action === 'import_role')
     return readRoleTask(place.project.files, task, search).filter(
@@ -188,5 +204,6 @@ function listImported(task: Task, { place, search, form }: LoadedFile): readonly
   if (!importsTasks(task)) return [];
   const { paths, isGuess } = locateTasks(place, task, search.resolve);
   const below = searchBelow(search, task);
+  // `isGuess` is true if the name of the file is a template.
   return isGuess ? [] : paths.map((file) => ({ place: { ...place, file }, search: below, form }));
 }

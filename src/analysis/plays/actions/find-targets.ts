@@ -38,19 +38,21 @@ export interface Choice {
   readonly gaps: readonly Gap[];
 }
 
+/** `step` is the task that includes or imports, and `variables` are those of one host in this iteration of its loop. */
 export function findTargets(step: TaskStep, variables: Variables, iteration: Iteration): Choice {
+  // This iteration stands for the files that `with_first_found` may find, and that could not be listed.
   if (iteration.gap) return { iteration, targets: [], isKnown: false, gaps: [iteration.gap] };
   if (!includesTasks(step.task)) return { iteration, ...findRoles(step, variables) };
   const { files } = step.run.project;
   const name = nameOfFile(step.task);
   const { paths, isKnown, gap } = findNamed(step, variables, name);
   // A name without fixed text, such as `{{ hook }}`, fits every file.
-  const isWild = !isKnown && gap !== undefined && !hasFixedText(toPattern(name));
+  const fitsEveryFile = !isKnown && gap !== undefined && !hasFixedText(toPattern(name));
   // `{{ ansible_os_family }}.yml` fits `main.yml` too, but does not mean a file that has led to the include.
   const isCandidate = (path: string): boolean =>
     /\.ya?ml$/.test(path) &&
     listChain(step).every(({ task }) => task?.node.source.path !== path) &&
-    !(isWild && leadsBack(step, path, name));
+    !(fitsEveryFile && leadsBack(step, path, name));
   const targets = paths
     .filter((path) => isKnown || isCandidate(path))
     .filter(files.isFile)
@@ -65,7 +67,7 @@ export function findTargets(step: TaskStep, variables: Variables, iteration: Ite
 
 /**
  * Whether a candidate would come to the same unknown name again, as in a role that offers a hook in each of its files.
- * Such candidates would multiply each other, so they are left out, and the gap of the name stands for them.
+ * Such candidates would multiply each other, so they are left out, and only the unknown name is reported.
  */
 function leadsBack({ use, run }: TaskStep, path: string, name: string): boolean {
   const isMain = use !== undefined && path === join(use.role.path, 'tasks', 'main.yml');
@@ -73,8 +75,11 @@ function leadsBack({ use, run }: TaskStep, path: string, name: string): boolean 
 }
 
 /**
- * The roles of `include_role` or `import_role`. The `reach` of an evaluated name is `known` if no template is left in it,
- * `fitting` if only names with its fixed text can be meant, and `open` if any can.
+ * The roles of `include_role` or `import_role`. Evaluating a name gives its `text`, and a `reach` that says how much of
+ * it is known:
+ * - `known`: no template is left in it.
+ * - `fitting`: only names with its fixed text can be meant, as with `web_{{ kind }}`.
+ * - `open`: any name can be meant.
  */
 function findRoles(step: TaskStep, variables: Variables): Omit<Choice, 'iteration'> {
   const { task, node, run } = step;
@@ -88,29 +93,29 @@ function findRoles(step: TaskStep, variables: Variables): Omit<Choice, 'iteratio
     return withText(entry, text);
   });
   const nameNode = nodeAt(task.args, 'name') ?? nodeAt(task.args, 'role');
-  const written = textOf(nameNode) ?? '';
-  const names = resolveName(variables, written, nameNode ?? node);
+  const writtenName = textOf(nameNode) ?? '';
+  const names = resolveName(variables, writtenName, nameNode ?? node);
   const targets = names.flatMap(({ text, reach }) => {
     const entries = args.map((entry) => (entry.value === nameNode ? withText(entry, text) : entry));
     const results = readTargets(step, entries);
     // Only a `Target` has a `key`, and only a `Gap` has a `message`.
-    const fitting = results.filter((result) => 'key' in result);
-    if (reach === 'open' || (reach === 'fitting' && fitting.length === 0))
+    const roles = results.filter((result) => 'key' in result);
+    if (reach === 'open' || (reach === 'fitting' && roles.length === 0))
       gaps.push(
         noteUnfound(run.project.files, 'templated', {
-          name: written,
+          name: writtenName,
           span: node,
           noun: 'role',
         }),
       );
     else for (const result of results) if ('message' in result) gaps.push(result);
-    return fitting;
+    return roles;
   });
-  const from = textOf(args.find(({ key }) => key === 'tasks_from')?.value) ?? '';
+  const tasksFrom = textOf(args.find(({ key }) => key === 'tasks_from')?.value) ?? '';
   return {
     targets,
     gaps,
-    isKnown: names.length === 1 && names[0].reach === 'known' && !isTemplated(from),
+    isKnown: names.length === 1 && names[0].reach === 'known' && !isTemplated(tasksFrom),
   };
 }
 
@@ -126,6 +131,8 @@ function readTargets(step: TaskStep, entries: readonly Entry[]): readonly (Targe
   const { project, keep, sharing } = run.interpreter;
   const { folder, collections, resolve } = scope.search;
   const texts = entries.map(({ value }) => textOf(value));
+  // `keep` caches the result for this task and key, which has all that the search depends on. `numberOf` gives a number
+  // that identifies an object.
   const key = [
     sharing.numberOf(folder),
     resolve && sharing.numberOf(resolve),
@@ -141,27 +148,28 @@ function readTargets(step: TaskStep, entries: readonly Entry[]): readonly (Targe
 }
 
 function toTarget(use: RoleUse): Target {
-  const from = use.args?.entries.flatMap(({ key, value }) =>
+  const fileArguments = use.args?.entries.flatMap(({ key, value }) =>
     key.endsWith('_from') ? (textOf(value) ?? '') : [],
   );
-  return { key: [use.role.path, ...(from ?? [])].join('\n'), use };
+  return { key: [use.role.path, ...(fileArguments ?? [])].join('\n'), use };
 }
 
 /** One use for each file that a `tasks_from` with a template fits. */
 function listEntryPoints(step: TaskStep, use: RoleUse): readonly RoleUse[] {
   const { role, args } = use;
-  const from = stringAt(args, 'tasks_from') ?? '';
-  if (args === undefined || !isTemplated(from)) return [use];
-  const home = role.path + sep + 'tasks';
-  const place = { ...placeOf(step), role, parents: [], file: home + sep + 'main' };
-  const paths = [from, `${from}.yml`, `${from}.yaml`].flatMap(
+  const tasksFrom = stringAt(args, 'tasks_from') ?? '';
+  if (args === undefined || !isTemplated(tasksFrom)) return [use];
+  const tasksFolder = role.path + sep + 'tasks';
+  // The search starts as if the name were written in the `tasks/main` of that role.
+  const place = { ...placeOf(step), role, parents: [], file: tasksFolder + sep + 'main' };
+  const paths = [tasksFrom, `${tasksFrom}.yml`, `${tasksFrom}.yaml`].flatMap(
     (name) => locate(place, 'tasks', name).paths,
   );
   return [...new Set(paths)]
-    .filter((path) => path.startsWith(home + sep))
+    .filter((path) => path.startsWith(tasksFolder + sep))
     .map((path) => {
       const entries = args.entries.map((entry) =>
-        entry.key === 'tasks_from' ? withText(entry, relative(home, path)) : entry,
+        entry.key === 'tasks_from' ? withText(entry, relative(tasksFolder, path)) : entry,
       );
       return { ...use, args: { ...args, entries } };
     });
