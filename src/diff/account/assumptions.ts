@@ -1,9 +1,12 @@
 /**
- * Lists what a comparison of tasks takes for granted about the parts that it could not read: that a missing role or a locked
- * vault changes nothing, and that a variable which only such a part could set is undefined.
+ * Lists what a comparison of tasks takes for granted about the parts that it could not read. It assumes that a missing
+ * role or a locked vault changes nothing, and that a variable which only such a part could set is undefined. This task
+ * thus counts as skipped, although a locked vault may set `api_key`:
  *
- * A *step* is one place of a task in a play, and a *call* is what it does on one host. A *doubt* is a line of the
- * review that says what was not checked.
+ *     - command: register-host
+ *       when: api_key is defined
+ *
+ * Each assumption becomes a `Doubt`, a line of the review that says what was not checked.
  */
 import { assumesUndefined, isAssumedSkipped } from '../../analysis/catalog/assumed-undefined.js';
 import type { Call } from '../../analysis/catalog/model.js';
@@ -49,26 +52,30 @@ export function doubtOtherHosts(
   }: { readonly sides: Both<PlaySide>; readonly edits: Edits; readonly compared: CatalogDiff },
   listedHosts: ReadonlySet<string>,
 ): readonly Doubt[] {
-  const namesAll = sides.new.inventory.listHosts().every((host) => listedHosts.has(host));
-  const names = [
-    ['unread-reader', namesAll ? [] : listUnreadReaders(sides.new, edits)],
+  const listsAllHosts = sides.new.inventory.listHosts().every((host) => listedHosts.has(host));
+  const namesByKind = [
+    ['unread-reader', listsAllHosts ? [] : listUnreadReaders(sides.new, edits)],
     ['assumed-undefined', listAssumingTasks(sides, compared, listedHosts)],
   ] as const;
-  return names.flatMap(([kind, list]) => [...new Set(list)].map((name) => ({ kind, name })));
+  return namesByKind.flatMap(([kind, list]) => [...new Set(list)].map((name) => ({ kind, name })));
 }
 
 /** The roles and the encrypted code that may read a changed value or group from any host. */
 function listUnreadReaders(side: PlaySide, { hosts, spread, files }: Edits): readonly string[] {
   // `hidden` is set for a file of variables that a side cannot read. It counts unless only plays load it.
-  const hasHiddenValues = files.some(({ hidden, users }) => hidden && !users.every(isPlay));
-  // Nothing is there to read unless the values of a host have changed, or the members of a group, or such a file.
-  if (hosts.size === 0 && !spread.words.has(anyGroup) && !hasHiddenValues) return [];
+  const hasUnreadableVariables = files.some(({ hidden, users }) => hidden && !users.every(isPlay));
+  // `hosts` are those whose values or groups have changed. `spread.words` has all that the change may affect, and
+  // includes `anyGroup` if the members of some group change. Without any of these, there is nothing new to read.
+  if (hosts.size === 0 && !spread.words.has(anyGroup) && !hasUnreadableVariables) return [];
   const project = side.project();
   const unread = listFilesOfPlays(project).filter((path) => isUnreadCode(project, path));
   return [...namesOf(listMissing(project)), ...unread.map((path) => nameOn(side, path))];
 }
 
-/** The places of the edited tasks that seem unchanged on an unlisted host, but only because a variable is taken for undefined. */
+/**
+ * The places of the edited tasks that seem unchanged on a host which the review does not list, but only because a
+ * variable is taken for undefined.
+ */
 function listAssumingTasks(
   sides: Both<PlaySide>,
   compared: CatalogDiff,
@@ -76,14 +83,14 @@ function listAssumingTasks(
 ): readonly string[] {
   const { reached, touched, catalogs, differences } = compared;
   // `otherHost` stands for the hosts that the inventory lacks.
-  const ignored = new Set([otherHost, ...listedHosts, ...differences.map(({ host }) => host)]);
-  // `reached` has the calls of each evaluated step, by host. `touched` has the steps that are edited or use a changed
-  // file.
+  const ignoredHosts = new Set([otherHost, ...listedHosts, ...differences.map(({ host }) => host)]);
+  // A *step* is a task at one place of a play. `reached` has what each evaluated step does on each host, its *calls*.
+  // `touched` has the steps that are edited or use a changed file. An edit of the spelling alone does not count.
   const places = mapBoth(reached, (byStep, key) =>
     [...byStep].flatMap(([step, byHost]) => {
       if (!touched.has(step) || findRespelled(compared).has(step)) return [];
       const assumes = ([host, calls]: readonly [string, readonly Call[]]): boolean =>
-        !ignored.has(host) &&
+        !ignoredHosts.has(host) &&
         (calls.length === 0
           ? isAssumedSkipped(catalogs[key], step, host)
           : calls.some((call) => assumesUndefined(call, host)));
@@ -96,18 +103,21 @@ function listAssumingTasks(
   return [...new Map(concatBoth(places)).values()].sort(byCodePoint);
 }
 
-/** The locked vaults that the hosts of the compared calls load. The last step of each play sees all that the play loads. */
+/**
+ * The locked vaults that the compared hosts load. Only the last step of a host in each play is asked, since all that
+ * the play loads is loaded by then.
+ */
 function listAssumedVaults(
   { files }: PlaySide,
   { reached, catalogs }: CatalogDiff,
 ): readonly Doubt[] {
-  const steps = [...reached.new].flatMap(([step, byHost]) =>
+  const visits = [...reached.new].flatMap(([step, byHost]) =>
     [...byHost.keys()].map((host) => ({ step, host })),
   );
-  const lastSteps = splitBy(steps, ({ step }) => step.run).flatMap((ofRun) =>
-    lastOfEach(ofRun, (visit) => visit.host),
+  const lastVisits = splitBy(visits, ({ step }) => step.run).flatMap((ofPlay) =>
+    lastOfEach(ofPlay, (visit) => visit.host),
   );
-  const ofRealHosts = lastSteps.filter(({ host }) => catalogs.new.hasHost(host));
+  const ofRealHosts = lastVisits.filter(({ host }) => catalogs.new.hasHost(host));
   return unite(ofRealHosts, listVaultsAt)
     .sort(byCodePoint)
     .map((path) => doubtVault(files.system, path));

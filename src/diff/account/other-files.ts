@@ -1,6 +1,7 @@
 /**
- * Accounts for the changed files that nothing is known to use. A command line or a plugin can load
- * any of them, so those that look like variables are listed as not compared, and the rest is counted.
+ * Decides what a review says about the changed files that nothing is known to use. A command line such as
+ * `-e @release.yml` or a plugin can still load any of them. So a file that looks like variables is listed as not
+ * compared, while one such as `README.md` is only mentioned as "also changed". Each remark is a `Doubt`.
  */
 import { basename, dirname, join } from 'node:path';
 import { findWrittenUses, isCertain } from '../../analysis/search/uses.js';
@@ -38,23 +39,24 @@ interface Surroundings {
 
 /**
  * Puts each of the `unclaimed` files, which no inventory or play is known to use, into the first class that fits:
- * - It is in `group_vars` or `host_vars`, but no group or host has its name. It is counted, with that remark.
+ * - It is in `group_vars` or `host_vars`, but no group or host has its name. It is mentioned, with that remark.
  * - It looks like a file of variables. It is listed as not compared.
  * - `findDoubt` has a reason why it may matter. It is listed as not compared.
- * - It is only counted.
+ * - It is only mentioned.
  */
 export function accountForRest(
   unclaimed: readonly ChangedFile[],
   { files, listProjects: projects, hosts, findDoubt, comparisons }: Surroundings,
 ): readonly Doubt[] {
   const uncompared: UncomparedFile[] = [];
-  const others: OtherFile[] = [];
-  const playbooks: Doubt[] = [];
+  const mentioned: OtherFile[] = [];
+  const otherPlaybooks: Doubt[] = [];
   for (const file of unclaimed) {
     if (!differs(files, file)) continue;
+    // The path on each side, or undefined if that side lacks the file.
     const paths = mapBoth(file, (path, key) => files[key].system.kindOf(path) && path);
     const path = paths.new ?? file.old;
-    const name = {
+    const entry = {
       file: displayName(files.new.system, path),
       action: actionOf(paths.old, paths.new),
     };
@@ -64,22 +66,22 @@ export function accountForRest(
       content && comparisons.every((comparison) => comparison !== undefined)
         ? projects().flatMap((project) => explainOwnerless(project, comparisons, path) ?? [])
         : [];
-    if (ownerless) others.push({ ...name, ownerless });
+    if (ownerless) mentioned.push({ ...entry, ownerless });
     else if (content && projects().some((project) => mayHoldVariables(project, path, content)))
-      uncompared.push({ ...name, kind: 'variables', hosts, isUncertain: true });
+      uncompared.push({ ...entry, kind: 'variables', hosts, isUncertain: true });
     else {
       const reason = findDoubt(file);
-      if (reason === undefined) others.push(name);
-      else uncompared.push({ ...name, kind: 'content', hosts, reason });
+      if (reason === undefined) mentioned.push(entry);
+      else uncompared.push({ ...entry, kind: 'content', hosts, reason });
     }
     if (isOfOtherInventory(files[paths.new ? 'new' : 'old'], path, projects))
-      playbooks.push({ kind: 'other-playbook', name: name.file });
+      otherPlaybooks.push({ kind: 'other-playbook', name: entry.file });
   }
   const byName = byText(({ file }: OtherFile) => file);
   return [
     ...doubtUncompared(uncompared.sort(byName)),
-    ...others.sort(byName).map((file): Doubt => ({ kind: 'other-file', ...file })),
-    ...playbooks,
+    ...mentioned.sort(byName).map((file): Doubt => ({ kind: 'other-file', ...file })),
+    ...otherPlaybooks,
   ];
 }
 
@@ -98,7 +100,10 @@ function isOfOtherInventory(
   );
 }
 
-/** Documentation, samples, and settings whose keys are common names of variables too, such as `name` or `env`. */
+/**
+ * Matches documentation, samples, and the settings of other tools, such as `.gitlab-ci.yml` or `package.json`. Their
+ * keys are common names of variables too, such as `name` or `env`.
+ */
 const ofOtherTools =
   /\.(?:md|rst|adoc|example|sample)$|[/\\](?:README[^/\\]*|\.git(?:keep|ignore|attributes)|(?:\.(?:gitlab-ci|travis|drone|pre-commit-config)|mkdocs|galaxy|molecule|(?:docker-)?compose)\.ya?ml|package(?:-lock)?\.json)$|[/\\]\.(?:github|circleci)[/\\]/;
 
@@ -108,13 +113,14 @@ interface Content {
   readonly isEncrypted: boolean;
 }
 
-/** Undefined if only comments or layout have changed. `-e @FILE` takes YAML or JSON. */
+/** Reads a file as `-e @FILE` would, which takes YAML or JSON. Undefined if only comments or layout have changed. */
 function readContent(files: Both<Files>, file: ChangedFile): Content | undefined {
   const mayBeYaml = /^[^.]+$|\.(?:ya?ml|json|vault)$/.test(basename(file.new));
   const sources = mapBoth(file, (path, key) =>
     mayBeYaml ? readSource(files[key], path) : undefined,
   );
   const roots = mapBoth(sources, (source, key): Node | undefined => {
+    // The kind `other` excludes playbooks and encrypted files, among others.
     const parsed = source && findKind(source) === 'other' ? files[key].parse(source) : undefined;
     return parsed?.ok === true ? parsed.value : undefined;
   });
@@ -141,6 +147,7 @@ function mayHoldVariables(project: Project, path: string, content: Content): boo
   const isOfOtherProject = folders.some(
     (folder) => files.system.kindOf(join(folder, 'ansible.cfg')) === 'file',
   );
+  // Outside this project's root, a file does not count if it is encrypted, or below another `ansible.cfg`.
   if ((isOfOtherProject || content.isEncrypted) && !isWithin(root, path)) return false;
   if (content.isEncrypted || dirname(relativePath(root, path)).includes('vars')) return true;
   // Ansible itself reads the settings of a connection.

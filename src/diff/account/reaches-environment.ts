@@ -1,6 +1,8 @@
 /**
- * Decides whether any changed file may matter to an environment: as one of its sources, a variables file, or a file that its plays
- * use. It does not read the hosts, so an environment that the change cannot reach costs no start of Ansible.
+ * Decides whether any changed file may matter to an *environment*, the inventory sources that Ansible reads together,
+ * such as `inventories/prod`. A file matters if it is one of the sources, a variables file, or a file that the plays
+ * use, such as `roles/web/templates/site.j2`. The hosts are not read, so an environment that the change cannot reach
+ * costs no start of Ansible.
  */
 import { openFileUses } from '../../analysis/file-users/file-users.js';
 import { mayBeReached } from '../../analysis/file-users/may-be-reached.js';
@@ -38,24 +40,27 @@ function reachesOnSide(
   environment: Environment,
   paths: readonly string[],
 ): boolean {
+  // `typed` has the sources in this tool's own format, the typed inventories.
   const { sources, typed } = environment;
-  const { root, open } = locateProject(system, files, environment);
+  const { root, open: openProject } = locateProject(system, files, environment);
   // The files that a typed inventory includes, and those of its services.
-  const parts = typed
+  const partsOfTyped = typed
     .flatMap((path) => listTypedDependencies(files.store(), path).own)
-    .flatMap(([role, each]) => (role === 'include' || role === 'service' ? each : []));
+    .flatMap(([kind, partPaths]) => (kind === 'include' || kind === 'service' ? partPaths : []));
   const inFolders = files.walk(sources.filter((path) => files.system.kindOf(path) === 'folder'));
   // Without a typed inventory, nearly any file in a folder of sources is a source.
-  const others = inFolders.files.filter((path) => typed.length === 0 && !isNeverInventory(path));
-  const ownFiles = [...sources, ...typed, ...parts, ...others].filter(
+  const sourcesInFolders = inFolders.files.filter(
+    (path) => typed.length === 0 && !isNeverInventory(path),
+  );
+  const inventoryFiles = [...sources, ...typed, ...partsOfTyped, ...sourcesInFolders].filter(
     (path) => files.system.kindOf(path) === 'file',
   );
-  const uses = once(() => openFileUses(open(), ownFiles));
+  const openUseFinder = once(() => openFileUses(openProject(), inventoryFiles));
   // `mayBeReached` is a quick test that needs no plays. The playbooks are only read for a file that passes it.
   return paths.some(
     (path) =>
       files.system.kindOf(path) !== undefined &&
-      mayBeReached(files, root, ownFiles, path) &&
-      uses()(files.system.realPath(path)) !== undefined,
+      mayBeReached(files, root, inventoryFiles, path) &&
+      openUseFinder()(files.system.realPath(path)) !== undefined,
   );
 }

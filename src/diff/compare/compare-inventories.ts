@@ -1,9 +1,13 @@
 /**
- * Compares each of the inventories that `sides/` has chosen, and gives each a status: compared, unaffected by the
- * change, not compared, or with errors. One that cannot be compared does not stop the others.
+ * Compares each inventory of a project, and gives it a status. An inventory that cannot be compared does not stop the
+ * others. After an edit of `inventories/staging/hosts`, the result may be:
  *
- * An entry of `pairs` is one inventory with its old and its new side. It is *absent* if neither side has its sources.
- * *Stand-ins* are made-up hosts in the place of a source that cannot be read. A *gate* is a run with `--fail-on`.
+ *     inventories/staging   compared
+ *     inventories/prod      unaffected
+ *     inventories/cloud     not_compared, since its script may not run
+ *
+ * The fourth status, `errors`, fails the command. An `InventoryPair` is one inventory with its old and its new side,
+ * and its `causes` are the changed files that affect it.
  */
 import { resolve } from 'node:path';
 import { findAnsible } from '../../ansible/ask/start-driver.js';
@@ -56,7 +60,10 @@ export interface ComparedEntry {
   /** Set if its sources are in a submodule that lacks the recorded commit. */
   readonly unfetched?: GitFailure;
   readonly inventory: InventoryEntry<ComparedInventory>;
-  /** Which changed files it answers for. Missing for a skeleton, a folder that is never run (`skeleton-folders.ts`). */
+  /**
+   * The changed files that its part of the review accounts for. Missing for a folder that only looks like an
+   * environment (`skeleton-folders.ts`).
+   */
   readonly coverage?: ComparedInventory | FileCoverage<never>;
   /** The sides whose errors fail the command. */
   readonly counted: readonly SideOutcome[];
@@ -71,8 +78,8 @@ export async function compareChosen(
   settings: ListSettings,
 ): Promise<Result<readonly ComparedEntry[], GitFailure>> {
   const { system } = machine;
-  // The main inventory is compared even if the change does not affect it. A sole inventory is always the main one. Among
-  // several, only the output for programs (JSON) has a main one, which is the default inventory.
+  // The main inventory is compared even if the change does not affect it. A sole inventory is always the main one.
+  // Among several, only the output for programs (JSON) has a main one, which is the default inventory.
   const main = pairs.find(
     (pair) =>
       settings.isSole ??
@@ -85,16 +92,19 @@ export async function compareChosen(
   });
   const open = async (pair: InventoryPair): Promise<OpenInventory | undefined> =>
     (await loadSide(system, pair.new, withoutRunning(pair, settingsFor(pair)))).inventory;
-  // Whether an unreadable inventory may be skipped depends on whether others can be read. They are loaded only if asked.
+  // Whether an unreadable inventory may be skipped depends on whether others can be read. Those are loaded only when
+  // that question comes up.
   const others = {
     canReadNamed: once(() => canReadNamed(pairs, open)),
     canReadAny: once(() => canReadAny(pairs, open)),
   };
   const entries = new Map<InventoryPair, ComparedEntry>();
   const skeletons = new Set(pairs.filter((pair) => mayBeSkeleton(machine, pair)));
-  // A skeleton is a folder that looks like an environment, but is never run. The candidates come last, because such a
-  // folder is compared only for the changed files that none of the other inventories uses.
+  // A *skeleton* looks like an environment, but is never run: its `ansible.cfg` is only there for other folders to link
+  // to or copy. Possible skeletons come last, because they are compared only for the changed files that no other
+  // inventory uses.
   for (const pair of [...pairs.filter((candidate) => !skeletons.has(candidate)), ...skeletons]) {
+    // The sources may be in a submodule that lacks the recorded commit.
     const unfetched = explainUnfetched(system, pair);
     if (unfetched !== undefined) {
       const status = mustBeRead(pair, settings) ? 'errors' : 'not_compared';
@@ -102,23 +112,29 @@ export async function compareChosen(
       entries.set(pair, { ...entry, coverage: claimCauses(machine, pair), unfetched });
       continue;
     }
-    const readOthers = skeletons.has(pair) ? [...entries.values()].flatMap(coverageIfRead) : [];
-    // The changed files that reach only this folder. Undefined unless it may be a skeleton, and another one was read.
-    const loneEdits = readOthers.length > 0 ? listLoneEdits(machine, pair, readOthers) : undefined;
-    if (loneEdits?.length === 0) {
+    const coveredByOthers = skeletons.has(pair)
+      ? [...entries.values()].flatMap(coverageIfRead)
+      : [];
+    // The changed files that reach only this folder. Undefined unless it may be a skeleton, and another inventory was
+    // read.
+    const filesOnlyHere =
+      coveredByOthers.length > 0 ? listLoneEdits(machine, pair, coveredByOthers) : undefined;
+    if (filesOnlyHere?.length === 0) {
       entries.set(
         pair,
         toEntry(pair, { status: 'not_compared', reason: explainSkeleton(system, pair) }, false),
       );
       continue;
     }
+    // *Stand-ins* are made-up hosts in the place of a source that cannot be read. An inventory that the command could
+    // do without may get them, but a skeleton does not.
     const pairSettings = skeletons.has(pair)
       ? settingsFor(pair)
       : acceptStandIns(pair, settingsFor(pair));
-    const chosen = settings.isSole
+    const withChosenSources = settings.isSole
       ? pair
-      : chooseSources(machine, { ...pair, changed: loneEdits ?? pair.changed }, pairSettings);
-    const entry = await compareEntry(machine, chosen, pairSettings, {
+      : chooseSources(machine, { ...pair, changed: filesOnlyHere ?? pair.changed }, pairSettings);
+    const entry = await compareEntry(machine, withChosenSources, pairSettings, {
       isMain: pair === main,
       others,
     });
@@ -128,7 +144,7 @@ export async function compareChosen(
   return ok(pairs.flatMap((pair) => entries.get(pair) ?? []));
 }
 
-/** The changed files that an inventory answers for; nothing if its hosts could not be read. */
+/** The changed files that an inventory accounts for; nothing if its hosts could not be read. */
 function coverageIfRead({ inventory: { outcome }, coverage }: ComparedEntry): FileCoverage | [] {
   const isRead =
     outcome.status === 'compared'
@@ -170,19 +186,20 @@ function chooseSources(
 async function compareEntry(
   machine: Machine,
   pair: InventoryPair,
-  given: ListSettings,
+  requested: ListSettings,
   context: { readonly isMain: boolean; readonly others: OtherEnvironments },
 ): Promise<Result<ComparedEntry, GitFailure>> {
-  const hasStandIns = given.standIns === 'accepted' || mustBeRead(pair, given);
-  const settings = hasStandIns ? given : { ...given, standIns: 'none' as const };
-  const withSources = hasStandIns ? withMissingSources(pair) : pair;
-  const isCompared = context.isMain || mayBeAffected(machine, pair, settings);
+  const allowsStandIns = requested.standIns === 'accepted' || mustBeRead(pair, requested);
+  const settings = allowsStandIns ? requested : { ...requested, standIns: 'none' as const };
+  const withSources = allowsStandIns ? withMissingSources(pair) : pair;
+  const isAffectedOrMain = context.isMain || mayBeAffected(machine, pair, settings);
   // The change may leave the inventory itself alone, and still edit a file that its plays use.
-  const isReached = !isCompared && reachesEnvironment(machine.system, withSources, pair.changed);
-  const enter = (outcome: ComparedEntry['inventory']['outcome']): ComparedEntry =>
+  const isReached =
+    !isAffectedOrMain && reachesEnvironment(machine.system, withSources, pair.changed);
+  const entryWith = (outcome: ComparedEntry['inventory']['outcome']): ComparedEntry =>
     toEntry(pair, outcome, context.isMain, isReached);
   const compared =
-    isCompared || isReached
+    isAffectedOrMain || isReached
       ? await compare(machine, withSources, settings, pair.changed)
       : undefined;
   if (compared?.ok === false) return compared;
@@ -190,18 +207,19 @@ async function compareEntry(
   if (findings !== undefined) {
     const advised = adviseOnUnasked(machine.system, pair, findings.comparison);
     const result = { ...findings, comparison: warnOfLostInventory(pair, advised, settings) };
-    return ok({ ...enter({ status: 'compared', result }), coverage: result, counted: sides });
+    return ok({ ...entryWith({ status: 'compared', result }), coverage: result, counted: sides });
   }
-  // There is no comparison. Either none was needed, or the inventory could not be read.
+  // There is no comparison. Either none was needed, or the inventory could not be read. It is *absent* if neither side
+  // has its sources.
   const coverage = claimCauses(machine, pair);
   if (compared === undefined && (!isAbsent(pair) || isInUntouchedSubmodule(machine, pair)))
-    return ok({ ...enter({ status: 'unaffected' }), coverage });
+    return ok({ ...entryWith({ status: 'unaffected' }), coverage });
   const { reason, isFailure } = await explainRefusal(pair, sides, settings, context.others);
   if (isFailure && mayFail(isReached, settings))
-    return ok({ ...enter({ status: 'errors', reason }), coverage, counted: sides });
+    return ok({ ...entryWith({ status: 'errors', reason }), coverage, counted: sides });
   // Without a reason, the files of a side have errors. These are printed, but do not fail the command.
   const advisory = reason === undefined ? sides : [];
-  return ok({ ...enter({ status: 'not_compared', reason }), coverage, advisory });
+  return ok({ ...entryWith({ status: 'not_compared', reason }), coverage, advisory });
 }
 
 /**
@@ -220,26 +238,27 @@ function isInUntouchedSubmodule({ system }: Machine, pair: InventoryPair): boole
 
 /** Whether an inventory has to be loaded: the change may affect it, or it must be named as not compared. */
 function mayBeAffected(machine: Machine, pair: InventoryPair, settings: ListSettings): boolean {
-  // Git shows no changes in a source that is kept out of it.
+  // Git shows no changes in a private source, which is kept out of it, so such a source may always have changed.
   if (pair.causes !== undefined || pair.new.privateSources !== undefined) return true;
   if (!isAbsent(pair)) return mayBeUnread(machine, pair, settings);
   if (settings.standIns === 'none') return false;
+  // `offered` stand-ins are used without being asked for, but only where there would be no review otherwise.
   if (settings.standIns === 'offered' && isInUntouchedSubmodule(machine, pair)) return false;
   // An absent inventory is compared with stand-ins if it is required, or if a changed file would affect it.
   return mustBeRead(pair, settings) || pair.isUntouched === false;
 }
 
 /**
- * If only the files of its plays have changed, an unreadable inventory fails the command only in a gate, or if all are
- * required.
+ * If only the files of its plays have changed (`isReached`), an unreadable inventory fails the command only with
+ * `--fail-on`, or if all inventories are required.
  */
 function mayFail(isReached: boolean, { play, areRequired }: ListSettings): boolean {
   return !isReached || play.failOn !== undefined || areRequired;
 }
 
 /**
- * The coverage of an inventory that is not compared. It *claims* the changed files that affect it, its `causes`, which
- * means that it answers for them: its line in the review names them.
+ * The coverage of an inventory that is not compared: the changed files that affect it, which its line in the review
+ * names.
  */
 function claimCauses({ system }: Machine, pair: InventoryPair): FileCoverage<never> {
   const claimed = pair.causes?.map(({ file }) => resolve(system.realPath(system.cwd), file));
@@ -247,8 +266,8 @@ function claimCauses({ system }: Machine, pair: InventoryPair): FileCoverage<nev
 }
 
 /**
- * Whether an ordinary inventory that no change affects cannot be read, and so has to be named as not compared. This is
- * decided without starting Ansible.
+ * Whether an inventory in Ansible's own formats cannot be read, and so has to be named as not compared although no
+ * change affects it. This is decided without starting Ansible.
  */
 function mayBeUnread({ system }: Machine, pair: InventoryPair, settings: ListSettings): boolean {
   if (pair.new.environment?.typed.length !== 0) return false;

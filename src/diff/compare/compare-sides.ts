@@ -1,7 +1,7 @@
 /**
- * Compares the old and the new side of one inventory. It loads both, compares the inventories, and goes on to the
- * plays, tasks and files of their projects. The result also has the *doubts*, which say what could not be checked. It
- * holds secrets, and nothing here prints it.
+ * Compares the old and the new side of one inventory, such as `hosts.ini` in `HEAD` and in the working tree. It loads
+ * both sides, compares their hosts and variables, and then the plays, tasks and files of their projects. Last it adds
+ * the *doubts*, the remarks on what could not be checked. The result holds secrets, and nothing here prints it.
  */
 import { basename } from 'node:path';
 import {
@@ -47,7 +47,10 @@ export interface CompareSettings extends LoadOptions, StandInSettings, ProjectSe
   /** Folders of inventories that may use the exports; undefined if not requested. */
   readonly consumers: readonly string[] | undefined;
   readonly play: DiffPlayOptions;
-  /** Replaces the keyring of `play` if a side is an ordinary inventory, so that both sides read the same files. */
+  /**
+   * Opens the vault passwords. It replaces the keyring of `play` if a side is in Ansible's own formats, so that both
+   * sides read the same files.
+   */
   readonly openOrdinaryKeyring: DiffPlayOptions['openKeyring'];
 }
 
@@ -66,17 +69,20 @@ export interface ComparedInventory extends Findings, Pick<FileCoverage, 'origins
 /** What the comparison of one inventory has found. */
 export type Findings = ProjectFindings;
 
-/** Undefined if the inventory does not exist on either side. `inGit` has the paths that Git shows as changed. */
+/**
+ * Undefined if neither side has the inventory. `origins` says where each side is read from, and `inGit` has the paths
+ * that Git shows as changed.
+ */
 export async function compare(
   machine: Machine,
   origins: Origins,
-  given: CompareSettings,
+  requested: CompareSettings,
   inGit: readonly string[],
 ): Promise<Result<ComparedSides, GitFailure> | undefined> {
   const { system, analysis } = machine;
   const environment = origins.new.environment ?? origins.old.environment;
   if (environment === undefined) return undefined;
-  const settings = withoutRunning(origins, chooseKeyring(origins, given));
+  const settings = withoutRunning(origins, chooseKeyring(origins, requested));
   // If a source cannot be read, made-up hosts (*stand-ins*) may take the place of its hosts.
   const withStandIns = await loadWithStandIns(system, origins, settings, inGit);
   const loaded = withStandIns?.loaded ?? (await loadSides(system, origins, settings));
@@ -88,38 +94,48 @@ export async function compare(
     return ok({ compared: await judgeRepair(system, change, settings), sides });
   const tree = origins.new.kind === 'revision' ? origins.new.tree : undefined;
   // For `--consumers`: the references from other inventories to the exports of this one.
-  const uses =
+  const exportUses =
     folders &&
     findUses(analysis.files, { folders, tree }, environment.typed[0] ?? origins.new.target);
-  if (uses?.ok === false) return uses;
+  if (exportUses?.ok === false) return exportUses;
 
-  const listed = compareInventories(loaded.old.side, loaded.new.side, uses?.value);
+  const inventoryDiff = compareInventories(loaded.old.side, loaded.new.side, exportUses?.value);
   const names = mapBoth(loaded, ({ name }) => name);
   const projects = openLoadedSides(system, loaded, origins, { ...play, inGit });
   // If the change moves files that plays use into `.gitignore`, the new side gets them, and all starts again.
-  const completed = addUntrackedFiles(system, projects, origins, inGit);
-  if (completed) return await compare(machine, completed, given, inGit);
+  const withUntrackedFiles = addUntrackedFiles(system, projects, origins, inGit);
+  if (withUntrackedFiles) return await compare(machine, withUntrackedFiles, requested, inGit);
   // There are no projects to compare if only one side has the inventory.
-  const { value, diagnostics } = projects
-    ? await compareProjects(machine, projects, { ...change, listed, names }, settings)
+  const { value: findings, diagnostics } = projects
+    ? await compareProjects(
+        machine,
+        projects,
+        { ...change, listed: inventoryDiff, names },
+        settings,
+      )
     : {
-        value: compareLoneInventory(toComparison(listed, names), loaded, inGit, play.asksForTasks),
+        value: compareLoneInventory(
+          toComparison(inventoryDiff, names),
+          loaded,
+          inGit,
+          play.asksForTasks,
+        ),
         diagnostics: [],
       };
   const warnings = [...diagnostics, ...checkExtraFiles(filesOfOrigins(origins))];
   // The warnings of the comparison itself are reported like those of a third side.
   sides.push({ name: names.new, valid: true, diagnostics: warnings, unreadSources: [] });
   const comparison = {
-    ...value.comparison,
+    ...findings.comparison,
     doubts: [
-      ...value.comparison.doubts,
+      ...findings.comparison.doubts,
       ...listUnread(system, origins, projects, sides),
       ...(withStandIns?.doubts ?? []),
     ],
-    loadFailures: [...listNewMistakes(loaded), ...value.comparison.loadFailures],
+    loadFailures: [...listNewMistakes(loaded), ...findings.comparison.loadFailures],
   };
   return ok({
-    compared: { ...value, origins, ...withHosts(comparison, loaded.new.inventory) },
+    compared: { ...findings, origins, ...withHosts(comparison, loaded.new.inventory) },
     sides,
   });
 }
@@ -140,21 +156,21 @@ function listUnread(
   system: System,
   origins: Origins,
   projects: Both<PlaySide> | undefined,
-  sides: readonly SideOutcome[],
+  outcomes: readonly SideOutcome[],
 ): readonly Doubt[] {
   const listLocked = (warning: Diagnostic): readonly Doubt[] =>
     listLockedFiles(systemOf(origins.new), warning, projects);
   const aboutSources = new Set(
-    sides.flatMap(({ unreadSources }) => unreadSources.map(({ message }) => message)),
+    outcomes.flatMap(({ unreadSources }) => unreadSources.map(({ message }) => message)),
   );
-  const warnings = distinctWarnings(sides);
+  const warnings = distinctWarnings(outcomes);
   // The warnings about locked files and about sources get doubts of their own below. All others may be about values.
   const aboutValues = warnings.filter(
     (warning) => listLocked(warning).length === 0 && !aboutSources.has(warning.message),
   );
   return [
     ...doubtUncompared(origins.untracked ?? []),
-    ...listLeftOut(system, origins, sides),
+    ...listLeftOut(system, origins, outcomes),
     ...listPrivate(system, origins.new),
     ...warnings.flatMap(listLocked),
     ...listMissingValues(aboutValues).map(doubtValues),

@@ -1,7 +1,11 @@
 /**
- * Finds the change behind an *open read*, which is a read of a variable whose name the template computes, as in `{{
- * lookup('vars', prefix ~ '_port') }}`. If the result of such a template is secret or unknown, so is that name. Any
- * changed variable that fits the known part of the name may then be the cause.
+ * Finds the change that may affect a template which computes the name of a variable that it reads. Such a read is
+ * *open*:
+ *
+ *     port: "{{ lookup('vars', prefix ~ '_port') }}"
+ *
+ * If the result is secret or unknown, so is the name. Any changed variable whose name ends with `_port` may then be the
+ * cause.
  */
 import type { PlacedOpenRead } from '../../analysis/playbooks/file-reads.js';
 import { fitsPattern, hasFixedText } from '../../analysis/jinja/name-pattern.js';
@@ -33,7 +37,8 @@ export function createOpenReadComparer(
   index: ChangeIndex,
   reached: ReadonlyMap<string, unknown>,
 ): (start: Start, follow: CauseFinder) => Change | undefined {
-  // A structural change is one of hosts, tags, groups, services or options.
+  // `variables` has the changes of variables, by name and then by host. A *structural* change is one of hosts, tags,
+  // groups, services or options.
   const { variables, memberships: structuralByHost, structure: structural } = index;
   const firstChangeByHost = once(() => {
     const first = new Map<string, Change | undefined>();
@@ -41,7 +46,7 @@ export function createOpenReadComparer(
       for (const [host, [change]] of byHost) memo(first, host, () => change);
     return first;
   });
-  const listFitting = oncePerObject(({ pattern }: PlacedOpenRead) =>
+  const listFittingNames = oncePerObject(({ pattern }: PlacedOpenRead) =>
     [...variables.keys(), ...reached.keys()].filter((name) => fitsPattern(pattern, name)),
   );
   const causeOfRead = (
@@ -49,7 +54,7 @@ export function createOpenReadComparer(
     start: Start,
     follow: CauseFinder,
   ): Change | undefined => {
-    const { host, variables: ofHost } = start.scope;
+    const { host, variables: hostVariables } = start.scope;
     // If no part of the name is known, any change of the host may be the cause.
     if (!hasFixedText(read.pattern)) {
       const change = firstChangeByHost().get(host) ?? structuralByHost.get(host)?.[0];
@@ -57,8 +62,9 @@ export function createOpenReadComparer(
       // A template file may also read other hosts and groups, so any change at all may be the cause.
       return firstChangeByHost().values().next().value ?? structural[0];
     }
-    for (const name of listFitting(read)) {
-      const node = ofHost.get(name);
+    for (const name of listFittingNames(read)) {
+      // The variable has changed itself, or else its template may lead to a change.
+      const node = hostVariables.get(name);
       const cause =
         findReadChange(index, host, [name]) ?? (node && follow({ ...start, node, path: [name] }));
       if (cause !== undefined) return cause;
@@ -67,12 +73,12 @@ export function createOpenReadComparer(
   };
   return (start, follow) => {
     for (const { node, path } of listTemplates(start.node, start.path)) {
-      const open = listOpenReads(node);
-      if (open.length === 0) continue;
+      const openReads = listOpenReads(node);
+      if (openReads.length === 0) continue;
       const { kind, isSecret } = start.evaluator.evaluate(start.scope, node, path);
       // For a known result, the evaluation has recorded which names it read, and `causes.ts` has checked those.
       if (kind !== 'unknown' && !isSecret) continue;
-      for (const read of open) {
+      for (const read of openReads) {
         const cause = causeOfRead(read, start, follow);
         if (cause !== undefined) return cause;
       }

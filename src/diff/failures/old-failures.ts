@@ -2,12 +2,12 @@
  * Decides whether a task that fails on the new side would have failed before too, so that the change is not to blame.
  * That is so in three cases:
  *
- * - its old version failed on this host in the same way;
- * - it only lacks names without which the playbook could not run before, such as those of `-e`;
- * - the host is new to a task that failed on all its earlier hosts.
+ * - Its old version failed on this host in the same way.
+ * - It only lacks variables without which the playbook could not run before. If an old task already needed
+ *   `-e version=…`, a new task that reads `version` breaks nothing.
+ * - The host is new to a task that failed on all its earlier hosts.
  *
- * A call that fails has a *fault*. It is *conditional* if only a run decides whether the task is reached, and *caught*
- * if the host may go on, as with `ignore_errors`. A play *asks for* a name with `mandatory` or an assertion.
+ * A `Call` is one use of a module on one host, and its `fault` says why it fails.
  */
 import { join } from 'node:path';
 import { describeFault } from '../../analysis/catalog/faults/describe-fault.js';
@@ -27,7 +27,9 @@ import type { MissingName } from '../model/task-changes.js';
 import type { FaultyCall } from '../tasks/differences.js';
 import { unite } from '../model/lists.js';
 
-/** `names` are those that the call lacks, and that its play does not ask for. */
+/**
+ * `names` are the undefined variables of the call that its play does not *ask for*, with `mandatory` or an assertion.
+ */
 export function failedBefore(
   oldSide: PlaySide,
   faulty: FaultyCall,
@@ -42,7 +44,10 @@ export function failedBefore(
   );
 }
 
-/** The fault of an old call, if it stopped at least the runs that the `current` fault stops. */
+/**
+ * The fault of an old call, if it stopped at least the runs that the `current` fault stops. A fault is *caught* if the
+ * host may go on, as with `ignore_errors`, and *conditional* if only a run decides whether the task is reached.
+ */
 function findSeriousFault({ fault }: Call, current: Fault): Fault | undefined {
   const isAsSerious =
     fault !== undefined &&
@@ -53,8 +58,8 @@ function findSeriousFault({ fault }: Call, current: Fault): Fault | undefined {
 }
 
 /**
- * A task with such a fault may have worked for its owners: with another version of Ansible, with other values, or after
- * a build. It excuses only the very same fault.
+ * A task with such a fault may have worked for its owners: with another version of Ansible (`wrong word` is an unknown
+ * module, argument or filter), with other values, or after a build. It excuses only the very same fault.
  */
 const mayHaveWorked: ReadonlySet<Fault['kind']> = new Set([
   'wrong word',
@@ -64,16 +69,17 @@ const mayHaveWorked: ReadonlySet<Fault['kind']> = new Set([
 
 /**
  * Whether the old version of the call has failed too. An old call that only lacked variables may have worked with `-e`.
- * It excuses the new call only if that lacks variables too, and if the play did not ask for one of the old names.
+ * It excuses the new call only if the new call lacks variables too, and if the play did not ask for all the variables
+ * that the old call lacked.
  */
 function hasFailed(side: PlaySide, { fault, old }: FaultyCall): boolean {
-  const before = old && findSeriousFault(old, fault);
-  if (old === undefined || before === undefined) return false;
-  if (mayHaveWorked.has(before.kind)) return keyOfFault(before) === keyOfFault(fault);
-  if (before.missingNames.length === 0) return true;
+  const oldFault = old && findSeriousFault(old, fault);
+  if (old === undefined || oldFault === undefined) return false;
+  if (mayHaveWorked.has(oldFault.kind)) return keyOfFault(oldFault) === keyOfFault(fault);
+  if (oldFault.missingNames.length === 0) return true;
   return (
     fault.missingNames.length > 0 &&
-    before.missingNames.some((name) => !asksFor(toNameScope(side), old.step.run, name))
+    oldFault.missingNames.some((name) => !asksFor(toNameScope(side), old.step.run, name))
   );
 }
 
@@ -82,8 +88,8 @@ function hasFailed(side: PlaySide, { fault, old }: FaultyCall): boolean {
  */
 function lackedName({ host, fault, oldCalls }: FaultyCall, name: string): boolean {
   return oldCalls.listMentioning(host, name).some((old) => {
-    const before = findSeriousFault(old, fault);
-    return before?.kind === 'expression' && before.missingNames.includes(name);
+    const oldFault = findSeriousFault(old, fault);
+    return oldFault?.kind === 'expression' && oldFault.missingNames.includes(name);
   });
 }
 
@@ -111,9 +117,9 @@ function servesOtherEnvironment(side: PlaySide, faulty: FaultyCall, name: string
  */
 const readOtherEnvironments = oncePerObject((project: Project) => {
   const { files, root } = project;
-  const loaded = listLoadedParents(project);
+  const loadedFolders = listLoadedParents(project);
   const paths = walkOutsideRoles(files.all, root)
-    .varsParents.filter((parent) => !loaded.includes(parent))
+    .varsParents.filter((parent) => !loadedFolders.includes(parent))
     .flatMap((parent) => files.listFiles(join(parent, 'group_vars')))
     .filter((path) => !classifyPath(project, path).isTest);
   const plain = paths.filter((path) => !isEncrypted(files, path));
@@ -129,12 +135,16 @@ const readOtherEnvironments = oncePerObject((project: Project) => {
  * host.
  */
 function failedOnAllHosts({ fault, old, findOldStop, oldCalls }: FaultyCall): boolean {
-  // The host made no such call before, so the old version of the task is evaluated for the hosts that did, its
-  // *witnesses*.
-  const oldStop = old === undefined ? findOldStop() : undefined;
-  if (oldStop === undefined) return false;
-  const common = listCommonFaults(oldCalls.listByWitness(oldStop)).get(keyOfFault(fault));
-  return common !== undefined && findSeriousFault(common, fault) !== undefined;
+  // The host made no such call before, so the old version of the task is evaluated for the hosts that did run it.
+  // `listByWitness` gives the calls of each of those hosts.
+  const oldTask = old === undefined ? findOldStop() : undefined;
+  if (oldTask === undefined) return false;
+  const callWithSameFault = listCommonFaults(oldCalls.listByWitness(oldTask)).get(
+    keyOfFault(fault),
+  );
+  return (
+    callWithSameFault !== undefined && findSeriousFault(callWithSameFault, fault) !== undefined
+  );
 }
 
 /** For each fault that all of these hosts have, one call with it. */

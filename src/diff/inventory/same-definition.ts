@@ -1,7 +1,7 @@
 /**
- * The definition of a service reaches Ansible in a variable with a generated name, which changes whenever the
- * definition does. The result of an expression may contain that name. Such a difference is ignored, because the change
- * of the service is reported itself.
+ * Recognises a changed value that only reflects a changed service of a typed inventory, and so need not be reported
+ * again. The definition of a service reaches Ansible in a variable whose name ends with a hash of that definition. If
+ * the service is edited, a value that holds this name changes too, as from `…_1f3a9c02` to `…_77b0e4d1`.
  */
 import { definitionVariable } from '../../inventory/model/definition-variable.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
@@ -14,23 +14,23 @@ import { once } from '../../base/data/memo.js';
 
 /** Returns a function that checks whether two values differ only in these generated names. */
 export function definitionComparer(sides: Both<Side>): (difference: Difference) => boolean {
-  const renamed = once(() => renamedDefinitions(sides));
+  const newNames = once(() => renamedDefinitions(sides));
   return ({ old, new: current }) => {
-    if (old === undefined || current === undefined || renamed().size === 0) return false;
-    return differences(withNames(old, renamed()), current).length === 0;
+    if (old === undefined || current === undefined || newNames().size === 0) return false;
+    return differences(withNames(old, newNames()), current).length === 0;
   };
 }
 
 /** Maps the old generated name to the new one, for each service whose definition has changed. */
 function renamedDefinitions(sides: Both<Side>): ReadonlyMap<string, string> {
-  const renamed = new Map<string, string>();
+  const newNames = new Map<string, string>();
   for (const service of sides.old.resolved.inventory.services.values()) {
     const newService = sides.new.resolved.inventory.services.get(service.name);
     if (newService === undefined) continue;
     const [oldName, newName] = [definitionVariable(service), definitionVariable(newService)];
-    if (oldName !== newName) renamed.set(oldName, newName);
+    if (oldName !== newName) newNames.set(oldName, newName);
   }
-  return renamed;
+  return newNames;
 }
 
 /** The value with old names replaced by new ones. */

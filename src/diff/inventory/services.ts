@@ -48,8 +48,8 @@ function compareDefinitions(sides: Both<Side>): Change[] {
       ...compareServiceTasks(sides, name),
     ];
     if (changes.length === 0) return [];
-    // A host with the state `absent` has the service removed, so it notices most changes too. It runs none of its tasks
-    // or units.
+    // A host with the state `absent` has the service removed, so most changes concern it too. But it runs none of the
+    // tasks or systemd units of the service.
     const managedHosts = listHosts(sides.new, services.new, ['present', 'absent']);
     const presentHosts = listHosts(sides.new, services.new, ['present']);
     return changes.map((change) => {
@@ -96,14 +96,15 @@ function compareComponents(sides: Both<Side>, services: Both<Service>): Change[]
     role_vars: undefined,
   }));
   return dataDifferences(sides, fields).map(({ keys, values }) => {
-    const aspects = mapBoth(values, (data, side): Aspect | undefined => {
+    const changeSides = mapBoth(values, (data, side): Aspect | undefined => {
       if (data === undefined) return undefined;
       return {
+        // The value stays as data here. `sensitiveByPath` says what to hide when it is printed.
         value: { kind: 'part', data, keys, sensitiveByPath },
         span: spanInService(sides[side], services[side], keys),
       };
     });
-    return createChange('service', services.new.name, keys, aspects);
+    return createChange('service', services.new.name, keys, changeSides);
   });
 }
 
@@ -113,7 +114,10 @@ function spanInService({ documents }: Side, service: Service, keys: readonly str
   return spanAtKeys(documents, service.components.path, [...base, ...keys]) ?? service;
 }
 
-/** Finds the hosts that gained or lost a service, or have it in another state. */
+/**
+ * Finds the hosts that gained or lost a service, or have it in another state, as when a tag changes `nginx` from
+ * `present` to `absent`.
+ */
 function compareMembers(pairs: readonly HostPair[], renames: TagRenames): Change[] {
   const listChanged = memoizePairs(listChangedStates);
   const changes = new Map<string, SharedChange>();
@@ -153,25 +157,29 @@ function listChangedStates(
 }
 
 function toMemberChange(name: string, assignments: Assignments): Change {
-  const aspects = mapBoth(
+  const changeSides = mapBoth(
     assignments,
     (assignment) =>
       assignment && { value: textValue(assignment.tagService.state), span: assignment.tagService },
   );
-  if (isOnBothSides(assignments)) return createChange('service', name, ['state'], aspects);
-  return { ...createChange('service', name, [], aspects), action: aspects.new ? 'joined' : 'left' };
+  if (isOnBothSides(assignments)) return createChange('service', name, ['state'], changeSides);
+  return {
+    ...createChange('service', name, [], changeSides),
+    action: changeSides.new ? 'joined' : 'left',
+  };
 }
 
 /** Blames the tag that assigns the service on the new side, or else the one that did on the old side. */
 function causeOf(pair: HostPair, assignments: Assignments, renames: TagRenames): Cause {
   const { tag } = latestOf(assignments);
   const newName = (name: string): string => renames.get(name) ?? name;
-  const layer = { kind: 'tag', name: newName(tag.name), order: tag.order } as const;
+  const blamedTag = { kind: 'tag', name: newName(tag.name), order: tag.order } as const;
   const hasTag = ({ tags }: ResolvedHost): boolean =>
-    tags.some(({ name }) => newName(name) === layer.name);
-  // With `edited` and `silent`, the host keeps the tag, and the tag assigns the service differently or not at all.
-  if (assignments.new) return createCause(layer, hasTag(pair.old) ? 'edited' : 'joined');
-  return createCause(layer, hasTag(pair.new) ? 'silent' : 'left');
+    tags.some(({ name }) => newName(name) === blamedTag.name);
+  // `joined` and `left` say that the host has gained or lost the tag. If it keeps the tag, `edited` says that the tag
+  // assigns the service differently, and `silent` that it no longer assigns it.
+  if (assignments.new) return createCause(blamedTag, hasTag(pair.old) ? 'edited' : 'joined');
+  return createCause(blamedTag, hasTag(pair.new) ? 'silent' : 'left');
 }
 
 /** Compares the declarations of secret sources. The secrets themselves are never read. */
@@ -180,10 +188,10 @@ export function compareSecretSources(sides: Both<Side>): Change[] {
   return compareByName('secret_source', declared, (name, sources) => {
     const fields = mapBoth(sources, (source) => secretSourceData([source]));
     if (dataDifferences(sides, fields).length === 0) return [];
-    const aspects = mapBoth(sources, (source) => ({
+    const changeSides = mapBoth(sources, (source) => ({
       value: textValue(source.file?.value ?? ''),
       span: source.file?.span ?? source,
     }));
-    return createChange('secret_source', name, ['file'], aspects);
+    return createChange('secret_source', name, ['file'], changeSides);
   });
 }

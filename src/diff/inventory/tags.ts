@@ -1,6 +1,7 @@
 /**
- * Compares the tags of two inventories: which were added, removed, renamed or changed, and which hosts gained or lost
- * them. A host either lists a tag itself, or gets it through the `includes` of another tag.
+ * Compares the tags of two typed inventories: which were added, removed, renamed or changed, and which hosts gained or
+ * lost them. A tag is like a group of Ansible. A host either *lists* a tag itself, or gets it through the `includes` of
+ * another tag. If `web` includes `base`, a host with `tags: [web]` has both, and lists only `web`.
  */
 import type { Tag } from '../../inventory/model/inventory.js';
 import { includeChains } from '../../inventory/resolve/tag-sets.js';
@@ -25,7 +26,7 @@ import {
 import { indexByName, areSameLists } from './pair-lists.js';
 import { byText, namesOf, indexBy, unite } from '../model/lists.js';
 
-/** Returns the changes of the definitions, and then those of the members. Each part is sorted by the name of the tag. */
+/** Returns the changes of the definitions, and then those of the members, each sorted by the name of the tag. */
 export function compareTags(
   sides: Both<Side>,
   pairs: readonly HostPair[],
@@ -60,9 +61,9 @@ function compareDefinitions(sides: Both<Side>, newName: NewName): Change[] {
       ),
     ];
     if (tags.old.name === name) return changes;
-    const aspects = { old: { name: tags.old.name, span: tags.old }, new: { span: tags.new } };
+    const changeSides = { old: { name: tags.old.name, span: tags.old }, new: { span: tags.new } };
     const renamed: Change = {
-      ...createChange('tag', name, [], aspects),
+      ...createChange('tag', name, [], changeSides),
       action: 'renamed',
       hosts: (hostsByTag().get(name) ?? []).map(({ host }) => host.name),
     };
@@ -82,14 +83,14 @@ function compareMembers(sides: Both<Side>, pairs: readonly HostPair[], newName: 
   );
   const changes = new Map<string, SharedChange>();
   for (const pair of pairs) {
-    const unshared = listUnsharedTags(pair.old.tags, pair.new.tags);
+    const tagsOnOneSide = listUnsharedTags(pair.old.tags, pair.new.tags);
     // The names of the tags that the host lists itself.
     const listed = mapBoth(pair, ({ host }) => host.definition.tags.names);
     // A chain leads from a tag that the host lists, through `includes`, to the given tag.
     const chains = mapBoth(listed, (names, side) => once(() => includeChains(names, tags[side])));
-    // The tags that the host has on one side only.
+    // The tags that the host has on one side only. `addHost` gives all hosts with the same key one shared change.
     for (const side of ['new', 'old'] as const)
-      for (const tag of unshared[side]) {
+      for (const tag of tagsOnOneSide[side]) {
         const chain = chains[side]()(tag);
         addHost(changes, [side, tag.name, ...chain].join(' '), pair.new, () => ({
           ...createMembershipChange(
@@ -101,13 +102,13 @@ function compareMembers(sides: Both<Side>, pairs: readonly HostPair[], newName: 
           tags: listIncluders(chain),
         }));
       }
-    // The tags that it has on both sides, but lists on one side only. On the other, it gets them through `includes`.
+    // The tags that the host has on both sides, but lists on one side only. The other side has them through `includes`.
     const listedOnOneSide = keepChanged(listed, newName);
     for (const side of ['new', 'old'] as const)
       for (const name of new Set(listedOnOneSide[side].map(newName))) {
         const tag = tags.new.get(name);
         const isKept =
-          tag !== undefined && pair.new.tags.includes(tag) && !unshared.new.includes(tag);
+          tag !== undefined && pair.new.tags.includes(tag) && !tagsOnOneSide.new.includes(tag);
         if (!isKept) continue;
         addHost(changes, `listed ${side} ${name}`, pair.new, () =>
           createListingChange(
@@ -121,7 +122,7 @@ function compareMembers(sides: Both<Side>, pairs: readonly HostPair[], newName: 
   return [...changes.values()].sort(byText(({ name }) => name));
 }
 
-/** Keeps the items that only one side has. This runs for each host, so it first checks for equal lists, which is faster. */
+/** Keeps the items that only one side has. This runs for each host, so it starts with a fast check for equal lists. */
 function keepChanged<Item>(
   lists: Both<readonly Item[]>,
   nameOf: (item: Item) => string,
@@ -140,8 +141,8 @@ function listIncluders(chain: readonly string[]): readonly string[] | undefined 
 }
 
 /**
- * The change for a host that keeps a tag. On the new side, it gets the tag through the `includers`. If these are
- * undefined, it lists the tag itself.
+ * The change for a host that keeps a tag, but begins or ceases to list it. `includers` are the tags through which it
+ * gets the tag on the new side, or undefined if it now lists the tag itself.
  */
 function createListingChange(
   name: string,
@@ -149,8 +150,8 @@ function createListingChange(
   includers: readonly string[] | undefined,
 ): Change {
   const isListed = includers === undefined;
-  const aspects = toLabelAspects({ old: !isListed, new: isListed }, host.definition.name);
-  return { ...createChange('tag', name, ['listed'], aspects), tags: includers };
+  const changeSides = toLabelAspects({ old: !isListed, new: isListed }, host.definition.name);
+  return { ...createChange('tag', name, ['listed'], changeSides), tags: includers };
 }
 
 const indexListedTags = /* @__PURE__ */ oncePerObject(({ host }: ResolvedHost) =>

@@ -1,12 +1,13 @@
 /**
- * Decides the *fate* of one edited value in a variable, which says whether the review must doubt that edit (see `model.ts`).
- * If `port: 80` becomes `port: 81`, the edit is `shown` if the review lists a task that changes, `idle` if every host skips
- * the tasks that read it, and `unexplained` if no task is known to read it. The first rule that fits wins.
+ * Decides whether the review accounts for one edited value in a variable. The answer is a `Fate` (see `model.ts`). If
+ * `port: 80` becomes `port: 81`, the edit is:
  *
- * The *unit* is the variable, and the *leaf* is the value. A *finding* is what the comparison of tasks has made of a
- * task, of a file, or of the tasks that read a variable. Its `stage` says how far it got, from `unread` through
- * `skipped` and `equal` to `differs` (see `../model/evidence.ts`). The fate `hangsOnUndefined` is for an edit that has
- * no effect only as long as some variable is undefined, which an unread vault or a missing role may set.
+ * - `shown` if the review lists a task that changes;
+ * - `idle` if every host skips the tasks that read `port`, its *readers*;
+ * - `unexplained` if no task is known to read it. The review then reports the edit as not checked.
+ *
+ * The rules go by what the comparison of tasks has found for the readers, or for a task or file. The `stage` of such a
+ * `Finding` says how far it got, from `unread` through `skipped` and `equal` to `differs`.
  */
 import { findUses, findWrittenUses } from '../../analysis/search/uses.js';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -28,21 +29,28 @@ import {
 import { readFlag, spell } from './spelling.js';
 import type { Finding } from '../model/evidence.js';
 
-const unread = unexplained('no-task-reads');
+const noKnownReader = unexplained('no-task-reads');
 
+/**
+ * `unit` is the variable on one side, and `leaf` the edited value in it. `counterparts` looks up what the other side
+ * has in their place. The first rule that fits wins.
+ */
 export function judgeVariable(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
   const { evidence, counterparts } = change;
   const finding = evidence.ofVariable(unit.name);
   // The finding of the task that sets the variable or has it in its `vars`, if there is such a task.
-  const task = unit.task && evidence.ofStep(unit);
+  const taskFinding = unit.task && evidence.ofStep(unit);
   if (finding?.stage === 'differs' || evidence.isPrinted(unit.name)) return shown;
   // The variables of a nested file become keys of another one, as with `name` in `include_vars`. Only the file has a
   // finding.
   if (evidence.isNested(unit.path) && evidence.ofFile(unit.path)?.stage === 'differs') return shown;
-  if (task?.stage === 'differs' && !isReadByAnsible(unit)) return shown;
+  if (taskFinding?.stage === 'differs' && !isReadByAnsible(unit)) return shown;
   if (belongsToLoneStep(change, unit) || isDisplacedByShown(change, unit, leaf)) return shown;
+  // The other side has the same value, perhaps in another spelling or under a new name of the variable.
   if (counterparts.survives(unit, leaf) || counterparts.isRenamed(unit)) return harmless;
-  if (task?.stage === 'skipped') return task.isSkipAssumed ? hangsOnUndefined : skippedByAll;
+  // A skip is *assumed* if it rests on an undefined variable, which an unread vault or a missing role may set.
+  if (taskFinding?.stage === 'skipped')
+    return taskFinding.isSkipAssumed ? hangsOnUndefined : skippedByAll;
   return judgeByReaders(change, unit, leaf);
 }
 
@@ -50,12 +58,12 @@ export function judgeVariable(change: Change, unit: PlacedUnit, leaf: Leaf): Fat
 function judgeByReaders(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
   const { evidence, counterparts } = change;
   const isEditedInPlace = counterparts.variables[otherOf(unit.side)].has(unit.name);
-  const finding = findReaders(evidence, unit, isEditedInPlace);
+  const finding = findReadersFinding(evidence, unit, isEditedInPlace);
   // The kind `inventory` is for the files in `group_vars` and `host_vars`.
   if (evidence.kindOf(unit.path) === 'inventory') {
     if (!evidence.areHostsKnown) return unexplained('unknown-effect');
-    // The review lists each value of the inventory that changes on any host. This one is not listed, so all hosts keep
-    // theirs. Only a value that is edited in place goes on to the rules below, if its readers are equal or were not
+    // The review lists each value of the inventory that changes on any host. This value is not listed, so all hosts
+    // keep theirs. The rules below still judge a variable that both sides define, if its readers are equal or were not
     // followed.
     if (!isEditedInPlace || (finding !== undefined && finding.stage !== 'equal'))
       return idle('kept-value');
@@ -64,14 +72,16 @@ function judgeByReaders(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
     // No play loads the file. But if it fits a computed name of `include_vars`, `-e` may choose it.
     return evidence.isChoice(unit.path) ? unexplained('other-choice') : skippedByAll;
   }
-  if (isReadByAnsible(unit)) return unread;
+  if (isReadByAnsible(unit)) return noKnownReader;
   if (finding === undefined || finding.stage === 'unread')
     return judgeUnread(change, unit, finding !== undefined);
+  // The readers are skipped for an undefined variable, or the value itself mentions one.
   if (finding.isSkipAssumed || namesAny(leaf, finding.assumedNames)) return hangsOnUndefined;
   if (finding.stage === 'skipped') return idle('skipped-readers');
+  // The readers run, but get the value from another definition.
   if (finding.stage === 'overridden') return idle('overridden');
-  // The readers run, and none differs. That explains a variable that is added or removed, a value that moves into or out
-  // of a template, and a boolean with other quotes.
+  // The readers run, and none differs. That explains a variable that is added or removed, a value that moves into or
+  // out of a template, and a boolean with other quotes.
   const isRewritten =
     !isEditedInPlace ||
     isExtractedOrTemplate(counterparts, unit, leaf) ||
@@ -83,7 +93,7 @@ function judgeByReaders(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
  * The finding of the tasks that read a variable. The comparison does not follow the `vars` of a task by their names, so
  * for such a variable the finding of that task counts.
  */
-function findReaders(
+function findReadersFinding(
   evidence: Change['evidence'],
   unit: PlacedUnit,
   isEditedInPlace: boolean,
@@ -91,7 +101,7 @@ function findReaders(
   const followed = evidence.ofVariable(unit.name);
   if (followed !== undefined || !isEditedInPlace) return followed;
   const finding = unit.task && evidence.ofStep(unit);
-  return finding?.stage === 'equal' && isNamed(evidence, unit.name) ? finding : undefined;
+  return finding?.stage === 'equal' && isReadByName(evidence, unit.name) ? finding : undefined;
 }
 
 /**
@@ -115,12 +125,12 @@ function belongsToLoneStep({ evidence, counterparts }: Change, unit: PlacedUnit)
   // A play may be new for one host, while its variable is edited for all.
   if (unit.task === undefined && counterparts.variables[otherOf(side)].has(name)) return false;
   if (!evidence.isInLoneStep(unit) && !isOfLonePlays(evidence, unit)) return false;
-  return side === 'old' || isReadByAnsible(unit) || isNamed(evidence, name);
+  return side === 'old' || isReadByAnsible(unit) || isReadByName(evidence, name);
 }
 
 /**
- * Whether a leaf in the `vars` of a task only gets another position, because of an edit that the review shows. If a list
- * gains an item, those behind it shift, but only the new side has a call that differs.
+ * Whether a leaf in the `vars` of a task only gets another position, because of an edit that the review shows. If a
+ * list gains an item, those behind it shift, but only the new side has a call that differs.
  */
 function isDisplacedByShown(
   { evidence, counterparts }: Change,
@@ -129,10 +139,10 @@ function isDisplacedByShown(
 ): boolean {
   if (unit.task === undefined || isReadByAnsible(unit)) return false;
   return (counterparts.variables[otherOf(unit.side)].get(unit.name) ?? []).some(
-    (rival) =>
-      rival.task !== undefined &&
-      evidence.ofStep(rival)?.stage === 'differs' &&
-      listSpellings(rival).has(spellWithoutPosition(leaf)),
+    (counterpart) =>
+      counterpart.task !== undefined &&
+      evidence.ofStep(counterpart)?.stage === 'differs' &&
+      listSpellings(counterpart).has(spellWithoutPosition(leaf)),
   );
 }
 
@@ -145,7 +155,7 @@ const listSpellings = oncePerObject(
 );
 
 /** Whether the new side reads a variable by its name. */
-function isNamed({ projects }: Change['evidence'], name: string): boolean {
+function isReadByName({ projects }: Change['evidence'], name: string): boolean {
   return projects.new.some((project) => findWrittenUses(project, name).length > 0);
 }
 
@@ -182,10 +192,10 @@ function judgeUnread(
     const isComputed = projects.some((project) =>
       findUses(project, name).uses.some(({ how }) => how === 'computed'),
     );
-    if (!isComputed && !isNamed(evidence, name)) return unreached('nothing-names');
+    if (!isComputed && !isReadByName(evidence, name)) return unreached('nothing-names');
   }
   const readers = evidence.projects[side].flatMap((project) => findWrittenUses(project, name));
-  if (!isNoticed || readers.length === 0) return unread;
+  if (!isNoticed || readers.length === 0) return noKnownReader;
   const paths = [path, ...readers.map(({ span }) => span.source.path)];
   return paths.some(evidence.mayBeIncluded) ? hangsOnUndefined : idle('unreached-readers');
 }

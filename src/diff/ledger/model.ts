@@ -1,4 +1,10 @@
-/** The parts into which the ledger cuts a change, and the fates that it gives them. */
+/**
+ * The types of the *ledger*, which checks that a review accounts for every edit. It cuts the changed files into units
+ * (such as tasks) and leaves (their single values), and gives each edited leaf a fate:
+ *
+ *     - name: Start the app     # a new text here is `harmless`
+ *       command: start 81       # an edit here is `shown` if the review lists the task, and `idle` if all hosts skip it
+ */
 import type { Span } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { EditReason } from '../model/reasons.js';
@@ -31,7 +37,7 @@ export interface Leaf {
 }
 
 /**
- * What has become of an edit. Only an `unexplained` one withholds the all-clear.
+ * What has become of an edit. Only an `unexplained` one keeps the review from saying that nothing changes.
  * - `shown`: the review has an entry for it.
  * - `harmless`: its text alone shows that it changes nothing, as with a new name or another spelling.
  * - `rewritten`: it says the same in another way, and the comparison has found no call that changes.
@@ -44,8 +50,11 @@ export type Fate =
   | {
       readonly kind: 'unexplained';
       readonly reason: EditReason;
+      /** True if the reason only says that no effect was found. */
       readonly isBare?: boolean;
+      /** The condition in a template on which the effect depends, as it is written. */
       readonly guard?: string;
+      /** True if the reason is only known to hold with the variables that are in Git. */
       readonly isOfGitVariables?: boolean;
     };
 
@@ -53,7 +62,7 @@ export type Fate =
 export interface Judged {
   readonly fate: Fate;
   readonly span: Span;
-  /** Empty for a whole file. */
+  /** Names what was edited within the file. Empty for a whole file. */
   readonly key: string;
 }
 
@@ -79,7 +88,10 @@ export function unexplained(reason: EditReason): Fate {
   return { kind: 'unexplained', reason };
 }
 
-/** The fate of an edit whose lack of effect rests on a name that is not known to be undefined. */
+/**
+ * The fate of an edit that has no effect only as long as some variable is undefined, which an unread vault or a missing
+ * role may set.
+ */
 export const hangsOnUndefined = unexplained('hangs-on-undefined');
 
 export const skippedByAll = idle('skipped');

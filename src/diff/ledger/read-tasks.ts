@@ -1,7 +1,15 @@
 /**
- * Cuts one item of a list of tasks into *units*: the task or block, its variables, and the tasks inside it. A unit has a *leaf* for
- * each single value. `copy: {dest: /etc/motd}` gives the leaves `dest: /etc/motd` in the scope `copy`, and `copy` in the scope `module`.
- * A leaf is *plumbing* if it only decides which calls are made, as `loop` and the file of an include do.
+ * Cuts one item of a list of tasks into the pieces whose edits the review must account for. The *units* are the task or
+ * block, its variables, and the tasks inside it. A unit has a *leaf* for each single value, with a scope, keys and a
+ * role:
+ *
+ *                                   scope    keys      role
+ *     - copy:                       module   copy      value
+ *         dest: "/etc/{{ item }}"   copy     dest      value
+ *       loop: [motd]                task     loop, 0   plumbing
+ *
+ * A leaf is *plumbing* if it only decides which calls of modules are made, as `loop` and the file of an include do.
+ * `flatten(scope, keys, value, role)` makes the leaves of a value.
  */
 import { pushAll } from '../../base/data/arrays.js';
 import { textAt } from '../../analysis/playbooks/nodes.js';
@@ -25,7 +33,7 @@ const loops =
   /^(?:loop|with_(?:items|list|dict|nested|together|subelements|sequence|indexed_items|flattened|fileglob|first_found))$/;
 const loopControls = /^(?:loop_var|index_var|label|extended)$/;
 /** Ansible refuses a dynamic include that has any other keyword. */
-const ofDynamicInclude =
+const keywordsOfInclude =
   /^(?:name|tags|when|vars|args|loop|loop_control|with_\w+|register|no_log|run_once|listen)$/;
 
 /** Returns the unit of the task or block, followed by those of its variables and inner tasks. */
@@ -34,25 +42,25 @@ export function readTasks(node: Node, isHandler: boolean): readonly Unit[] {
     return [{ kind: 'task', name: '', span: node, leaves: flatten('task', [], node, 'value') }];
   const entries = node.entries.flatMap(spellOutAction);
   const isBlock = entries.some(({ key }) => key === 'block');
-  // The entry that names the module.
-  const call = isBlock ? undefined : entries.find(isModule);
-  const module = shortName(call?.key ?? '');
+  const moduleEntry = isBlock ? undefined : entries.find(isModule);
+  const module = shortName(moduleEntry?.key ?? '');
+  // `include_role` shares its scope with the items of `roles`, so that a value can move from one to the other.
   const scope = /^(?:include|import)_role$/.test(module) ? 'role entry' : 'task';
   const mayLoop = !isBlock && !module.startsWith('import_');
   const leaves: Leaf[] = [];
-  const inner: Unit[] = [];
+  const innerUnits: Unit[] = [];
   for (const entry of entries) {
     const { key, value } = entry;
     if (isBlock && blockSections.has(key))
       pushAll(
-        inner,
+        innerUnits,
         listItems(value).flatMap((task) => readTasks(task, isHandler)),
       );
     else if (key === 'vars' && value.kind === 'map')
-      pushAll(inner, readVariables(value.entries, node));
-    else if (hasArguments(entry, call)) {
+      pushAll(innerUnits, readVariables(value.entries, node));
+    else if (hasArguments(entry, moduleEntry)) {
       const args = listArguments(module, entry);
-      if (module === 'set_fact') pushAll(inner, readVariables(args.filter(isFact), node));
+      if (module === 'set_fact') pushAll(innerUnits, readVariables(args.filter(isFact), node));
       pushAll(
         leaves,
         args.flatMap((argument) => readArgumentOf(module, scope, argument)),
@@ -62,21 +70,21 @@ export function readTasks(node: Node, isHandler: boolean): readonly Unit[] {
       pushAll(leaves, flatten(scope, [key], value, 'plumbing'));
     else pushAll(leaves, readLoopOrKeyword(scope, entry, mayLoop));
   }
-  if (call !== undefined) {
+  if (moduleEntry !== undefined) {
     // The module gets a leaf of its own, so that another module is an edit. Its value is an empty text at the place of
     // the call.
-    const role = isPlumbing(module, node, call, isHandler) ? 'plumbing' : 'value';
-    leaves.push({ scope: 'module', keys: [module], value: textAt(call, ''), role });
+    const role = isPlumbing(module, node, moduleEntry, isHandler) ? 'plumbing' : 'value';
+    leaves.push({ scope: 'module', keys: [module], value: textAt(moduleEntry, ''), role });
   }
-  return [{ kind: isBlock ? 'block' : 'task', name: '', span: node, leaves }, ...inner];
+  return [{ kind: isBlock ? 'block' : 'task', name: '', span: node, leaves }, ...innerUnits];
 }
 
 function isModule({ key }: Entry): boolean {
   return !taskKeywords.has(key) && !key.startsWith('with_');
 }
 
-function hasArguments(entry: Entry, call: Entry | undefined): boolean {
-  return entry === call || (entry.key === 'args' && call !== undefined);
+function hasArguments(entry: Entry, moduleEntry: Entry | undefined): boolean {
+  return entry === moduleEntry || (entry.key === 'args' && moduleEntry !== undefined);
 }
 
 function readLoopOrKeyword(scope: string, entry: Entry, mayLoop: boolean): readonly Leaf[] {
@@ -91,15 +99,17 @@ function readLoopOrKeyword(scope: string, entry: Entry, mayLoop: boolean): reado
 function isPlumbing(
   module: string,
   { entries }: MapNode,
-  call: Entry,
+  moduleEntry: Entry,
   isHandler: boolean,
 ): boolean {
   if (module === 'set_fact' || module === 'include_vars') return true;
   if (!includes.test(module) || isHandler) return false;
-  const others = entries.filter(({ key }) => key !== call.key);
-  if (module.startsWith('include')) return others.every(({ key }) => ofDynamicInclude.test(key));
-  const isTemplated = flatten('', [], call.value, 'value').some(({ value }) => isTemplate(value));
-  return !isTemplated && !others.some(({ key }) => /^(?:loop|with_)/.test(key));
+  const keywords = entries.filter(({ key }) => key !== moduleEntry.key);
+  if (module.startsWith('include')) return keywords.every(({ key }) => keywordsOfInclude.test(key));
+  const isTemplated = flatten('', [], moduleEntry.value, 'value').some(({ value }) =>
+    isTemplate(value),
+  );
+  return !isTemplated && !keywords.some(({ key }) => /^(?:loop|with_)/.test(key));
 }
 
 /** Whether an argument of `set_fact` sets a variable. `cmd` is the key that `listArguments` gives to free-form text. */
@@ -112,10 +122,12 @@ function readArgumentOf(module: string, scope: string, argument: Entry): readonl
   // The value of a fact is a unit of its own.
   if (module === 'set_fact' && isFact(argument))
     return flatten(module, [key], textAt(argument, ''), 'plumbing');
+  // The `that` of `assert` holds conditions, and so is read like `when`.
   if (!includes.test(module))
     return key === 'that' ? readKeyword(module, argument) : flatten(module, [key], value, 'value');
   if (key === 'apply' && value.kind === 'map')
     return value.entries.flatMap((entry) => readKeyword(scope, entry));
+  // `include_tasks: a.yml` is the same as `include_tasks: {file: a.yml}`.
   const isTarget = /^(?:cmd|file|name|tasks_from)$/.test(key);
   return flatten(scope, [key === 'cmd' ? 'file' : key], value, isTarget ? 'plumbing' : 'value');
 }
@@ -154,6 +166,7 @@ function spellOutAction(entry: Entry): readonly Entry[] {
     const [, module = '', rest = ''] = /^\s*(\S*)(.*)$/s.exec(value.value) ?? [];
     return [{ ...entry, key: module, value: textAt(value, rest) }, ...delegation];
   }
+  // The other form is `action: {module: command, cmd: ls}`.
   const module =
     value.kind === 'map' ? value.entries.find((part) => part.key === 'module') : undefined;
   if (value.kind !== 'map' || module?.value.kind !== 'string') return [entry];
@@ -161,7 +174,10 @@ function spellOutAction(entry: Entry): readonly Entry[] {
   return [{ ...entry, key: module.value.value, value: args }, ...delegation];
 }
 
-/** A word of `key=value` text. Quotes and Jinja's tags may have spaces inside. */
+/**
+ * Matches one word of `key=value` text, such as `dest="/a b"` or `src={{ name }}`. Quotes and Jinja's tags may have
+ * spaces inside.
+ */
 const word =
   /(?:\{\{[^]{0,2000}?\}\}|\{%[^]{0,2000}?%\}|"(?:[^"\\]|\\.){0,2000}"|'[^']{0,2000}'|\S)+/g;
 
@@ -169,19 +185,19 @@ const word =
  * The arguments of a module as entries. In the short form, each `key=value` gives a text, and the other words become
  * the argument `cmd`. A command takes only a few such keys, so `shell: A=1 make` is all `cmd`.
  */
-function listArguments(module: string, call: Entry): readonly Entry[] {
-  const { value } = call;
+function listArguments(module: string, moduleEntry: Entry): readonly Entry[] {
+  const { value } = moduleEntry;
   if (value.kind === 'map') return value.entries;
   if (value.kind === 'null') return [];
-  if (value.kind !== 'string') return [{ ...call, key: 'cmd' }];
-  const pair = commands.test(module)
+  if (value.kind !== 'string') return [{ ...moduleEntry, key: 'cmd' }];
+  const keyAndValue = commands.test(module)
     ? /^(chdir|creates|removes|executable|stdin|warn)=(.*)$/s
     : /^([A-Za-z_][\w-]*)=(.*)$/s;
   const args: Entry[] = [];
-  const rest: string[] = [];
+  const freeWords: string[] = [];
   for (const [text] of value.value.matchAll(word)) {
-    const [, key, given = ''] = pair.exec(text) ?? [];
-    if (key === undefined) rest.push(text);
+    const [, key, given = ''] = keyAndValue.exec(text) ?? [];
+    if (key === undefined) freeWords.push(text);
     else
       args.push({
         ...spanOf(value),
@@ -190,7 +206,7 @@ function listArguments(module: string, call: Entry): readonly Entry[] {
       });
   }
   // Without any pairs, the text is kept as it is, because a line break in a script means something else than a space.
-  const command = args.length === 0 ? value.value.trim() : rest.join(' ');
+  const command = args.length === 0 ? value.value.trim() : freeWords.join(' ');
   return command === ''
     ? args
     : [...args, { ...spanOf(value), key: 'cmd', value: textAt(value, command) }];

@@ -1,10 +1,14 @@
 /**
- * Cuts a YAML file of Ansible into *units*: its plays, role entries, tasks and variables. Each has *leaves*, which are its single
- * values. It reads the text itself, and shares nothing with the comparison of tasks, whose blind spots it is there to catch.
- * Each list of keys names what is allowed, so a forgotten key never gives an all-clear.
+ * Cuts a YAML file of Ansible into the pieces whose edits the review must account for. The *units* are its plays, role
+ * entries, tasks and variables, and the *leaves* of a unit are its single values:
  *
- * `flatten(scope, keys, value, role)` makes the leaves of a value. The role `plumbing` is for one that only decides which
- * tasks run or which files are loaded, and `label` for one that only describes.
+ *     - hosts: web           # a play, with the leaf `hosts: web`
+ *       vars: {port: 80}     # a variable, with the leaf `80`
+ *       roles: [nginx]       # a role entry, with the leaf `role: nginx`
+ *
+ * This file shares nothing with the comparison of tasks, because it is there to catch the edits which that overlooks. A
+ * leaf is marked as `plumbing` if it only decides which tasks run or which files are loaded, and `label` if it only
+ * describes. A key that no list here names counts as a real value, so forgetting one never hides an edit.
  */
 import { pushAll } from '../../base/data/arrays.js';
 import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
@@ -22,13 +26,17 @@ import { readTasks } from './read-tasks.js';
 import type { PathKind } from '../../ansible/files/path-kind.js';
 import { textOf } from './spelling.js';
 
-const sections = new Set(['pre_tasks', 'tasks', 'post_tasks', 'handlers']);
+const taskSections = new Set(['pre_tasks', 'tasks', 'post_tasks', 'handlers']);
 
 /** The units in the order of the file. Undefined if it has none of Ansible's shapes, and so counts by its bytes. */
-export function readUnits({ kind, inner }: PathKind, root: Node): readonly Unit[] | undefined {
+export function readUnits(
+  { kind, inner: innerPath }: PathKind,
+  root: Node,
+): readonly Unit[] | undefined {
   if (root.kind === 'null') return [];
+  // A map is the `meta/main.yml` or `meta/argument_specs.yml` of a role, or else a file of variables.
   if (root.kind === 'map')
-    return kind === 'meta' && /^(?:main|argument_specs)\.\w+$/.test(inner)
+    return kind === 'meta' && /^(?:main|argument_specs)\.\w+$/.test(innerPath)
       ? root.entries.flatMap(readMetadata)
       : readVariables(root.entries);
   if (root.kind !== 'list') return undefined;
@@ -43,17 +51,18 @@ function isPlay({ entries }: MapNode): boolean {
 
 function readPlay(play: MapNode): readonly Unit[] {
   const leaves: Leaf[] = [];
-  const inner: Unit[] = [];
+  const innerUnits: Unit[] = [];
   let kind: Unit['kind'] = 'play';
   for (const entry of play.entries) {
     const { key, value } = entry;
-    if (sections.has(key))
+    if (taskSections.has(key))
       pushAll(
-        inner,
+        innerUnits,
         listItems(value).flatMap((task) => readTasks(task, key === 'handlers')),
       );
-    else if (key === 'roles') pushAll(inner, listItems(value).flatMap(readRoleEntry));
-    else if (key === 'vars' && value.kind === 'map') pushAll(inner, readVariables(value.entries));
+    else if (key === 'roles') pushAll(innerUnits, listItems(value).flatMap(readRoleEntry));
+    else if (key === 'vars' && value.kind === 'map')
+      pushAll(innerUnits, readVariables(value.entries));
     else if (key === 'vars_files') pushAll(leaves, flatten('play', [key], value, 'plumbing'));
     else if (shortName(key) === 'import_playbook') {
       kind = 'import';
@@ -61,23 +70,25 @@ function readPlay(play: MapNode): readonly Unit[] {
     } else pushAll(leaves, readKeyword('play', entry));
   }
   const name = textOf(nodeAt(play, 'name')) || textOf(nodeAt(play, 'hosts'));
-  return [{ kind, name, span: play, leaves }, ...inner.map((unit) => ({ ...unit, play }))];
+  return [{ kind, name, span: play, leaves }, ...innerUnits.map((unit) => ({ ...unit, play }))];
 }
 
 /** An item of `roles` or `dependencies`. Its keys that are no keywords are parameters. */
 function readRoleEntry(node: Node): readonly Unit[] {
-  const role = node.kind === 'map' ? (nodeAt(node, 'role') ?? nodeAt(node, 'name') ?? node) : node;
-  const leaves = role.kind === 'map' ? [] : [...flatten('role entry', ['role'], role, 'plumbing')];
+  const roleName =
+    node.kind === 'map' ? (nodeAt(node, 'role') ?? nodeAt(node, 'name') ?? node) : node;
+  const leaves =
+    roleName.kind === 'map' ? [] : [...flatten('role entry', ['role'], roleName, 'plumbing')];
   const variables: Entry[] = [];
   for (const entry of entriesOf(node)) {
     const { key, value } = entry;
-    if (value === role) continue;
+    if (value === roleName) continue;
     if (key === 'vars' && value.kind === 'map') pushAll(variables, value.entries);
     else if (taskKeywords.has(key)) pushAll(leaves, readKeyword('role entry', entry));
     else variables.push(entry);
   }
   return [
-    { kind: 'role entry', name: textOf(role), span: node, leaves },
+    { kind: 'role entry', name: textOf(roleName), span: node, leaves },
     ...readVariables(variables),
   ];
 }
@@ -88,6 +99,7 @@ const documentation = new Set(['description', 'short_description', 'author', 've
 function readMetadata(entry: Entry): readonly Unit[] {
   const { key, value } = entry;
   if (key === 'dependencies') return listItems(value).flatMap(readRoleEntry);
+  // The last key that is no index decides, since a `description` may be a list of lines.
   const isLabel = ({ keys }: Leaf): boolean =>
     key === 'galaxy_info' ||
     (key === 'argument_specs' &&

@@ -1,7 +1,7 @@
 /**
  * Gathers the warnings of one inventory for `diff --fail-on warning`: the findings of `lint` that the old side lacks,
- * and the warnings that the comparison has found itself. It leaves out those that the new side turns off, and those in
- * files that are no part of the repository.
+ * such as a newly misspelled variable, and the warnings that the comparison has found itself. It leaves out those that
+ * the new side turns off, and those in files that are no part of the repository.
  * Loads late: only `--fail-on warning` needs it.
  */
 import type { Files } from '../../ansible/files/files.js';
@@ -35,7 +35,7 @@ export interface WarningRequest {
 interface ComparedChange {
   readonly comparison: Comparison;
   readonly changed: ChangedFiles & { readonly sources: readonly ChangedFile[] };
-  /** The warnings from the comparison of calls. */
+  /** The warnings from the comparison of the evaluated tasks. */
   readonly ofCalls: readonly GateWarning[];
 }
 
@@ -53,7 +53,9 @@ export async function listWarnings(
   { comparison, changed, ofCalls }: ComparedChange,
 ): Promise<FoundWarnings | undefined> {
   const ofComparison = listProjectWarnings(sides, { changed, ofCalls });
-  // A warning needs a changed file that may be used, changed variables files or sources, or a finding of the comparison.
+  // Linting is skipped unless something has changed that could cause a warning: a file that a play may use, the
+  // `group_vars` or `host_vars` of some group or host (`owners`), a source of the inventory, or what the comparison has
+  // found.
   const causes = [
     changed.reachable,
     changed.owners,
@@ -77,13 +79,14 @@ export async function listWarnings(
     (finding) =>
       isTracked(finding) && isWithin(sides.new.borrower ?? '/', finding.span.source.path),
   );
-  const added = await findNewFindings(sides, linter, candidates);
+  const newFindings = await findNewFindings(sides, linter, candidates);
   const isInIgnoredFile = createIgnoredTest(machine, origins.new, sides.new.root);
   // A name that seems to be missing may be set or read in a file that Git ignores.
   const isExcused = (code: LintFinding['code'], name = ''): boolean =>
     linter.isAboutAbsence(code) && isInIgnoredFile(name);
   const warnings = [
-    ...added.filter(({ code, text }) => !isExcused(code, text)),
+    ...newFindings.filter(({ code, text }) => !isExcused(code, text)),
+    // `others` are the warnings of the comparison that the new side does not turn off.
     ...linter.current.others.filter(
       (warning) => isTracked(warning) && !isExcused(warning.code, warning.subject),
     ),
@@ -113,7 +116,7 @@ function isInRepository(origin: SideOrigin, { span }: GateWarning): boolean {
 /** Matches the paths of YAML, JSON and templates, and of the variables files without an extension. */
 const mayHoldVariables = /\.(?:ya?ml|json|j2)$|\/(?:group|host)_vars\/[^.]+$/;
 
-/** Returns a test for a name that is mentioned in a file of this machine which Git ignores. That file may set the name. */
+/** Returns a test for whether a file that Git ignores on this machine mentions a name, and so may set it. */
 function createIgnoredTest(
   machine: Files,
   { isIgnored, isInstalled }: SideOrigin,

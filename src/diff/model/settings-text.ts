@@ -1,4 +1,4 @@
-/** Compares two versions of a file of settings, such as `ansible.cfg`. */
+/** Decides whether two versions of a file of settings, such as `ansible.cfg`, say the same. */
 import type { Files } from '../../ansible/files/files.js';
 import { mapBoth, type Both } from './both.js';
 
@@ -14,18 +14,18 @@ export function haveSameSettings(
   paths: Both<string>,
   isIgnored: IgnoredLine = () => false,
 ): boolean {
+  // The lines that count, each after the heading of its section, as in `[defaults]forks = 5`.
   const texts = mapBoth(paths, (path, key) => {
     const source = files[key].read(path);
-    // The names of the sides differ, so two missing files do not count as equal.
-    if (!source.ok) return key;
+    if (!source.ok) return undefined;
+    const lines: string[] = [];
     let section = '';
-    const lines = source.value.text.split('\n').flatMap((line) => {
+    for (const line of source.value.text.split('\n')) {
       if (line.startsWith('[')) section = line.trimEnd();
-      return /^(?:[#;]|\s*$)/.test(line) || isIgnored(line.trimEnd(), section)
-        ? []
-        : section + line;
-    });
+      const isCommentOrBlank = /^(?:[#;]|\s*$)/.test(line);
+      if (!isCommentOrBlank && !isIgnored(line.trimEnd(), section)) lines.push(section + line);
+    }
     return lines.join('\n');
   });
-  return texts.old === texts.new;
+  return texts.old !== undefined && texts.old === texts.new;
 }

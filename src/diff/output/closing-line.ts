@@ -12,19 +12,22 @@ import { joinSentences } from './page.js';
 import { selectDoubts, type MergedReview, listNames } from './merged-review.js';
 import type { Quote } from '../model/host-words.js';
 
+/**
+ * `quote` marks the text that comes from the project. The *doubts* of a review are its remarks on what was not checked,
+ * and `selectDoubts` picks those of one kind.
+ */
 export function describeRest(merged: MergedReview, quote: Quote): string {
   const { reviews, isVerbose } = merged;
   const assumptions = ['other-repository', 'private-source', 'guessed-role'] as const;
   return joinSentences([
     describeSides(merged, quote),
     // With `-v`, the section "Not known" lists these.
-
     ...(isVerbose
       ? []
       : [
           ...assumptions.map((kind) => wordAssumption(merged, kind, quote)),
           nameSome(listUnreadValues(merged).map(quote)),
-          describeGaps(merged),
+          countUnreadParts(merged),
         ]),
     describeOtherFiles(merged, quote),
     explainHidden(merged),
@@ -51,6 +54,10 @@ function describeSides({ reviews: [review], isVerbose }: MergedReview, quote: Qu
     const base = name.includes('...') ? 'the merge base of ' : '';
     return base + quote(name) + (isVerbose && commit ? ` (${commit.slice(0, 10)})` : '');
   };
+  /**
+   * Such as "hosts.ini (merged with 2 more)". `isSearchedFolder` says that `path` is only a folder in which no
+   * inventory was found.
+   */
   const nameInventory = (side: SideName): string => {
     const { kind, path, exists, isSearchedFolder, otherSources = 0 } = side;
     if (path === '' || (isSearchedFolder && kind !== 'path')) return 'no inventory';
@@ -60,16 +67,19 @@ function describeSides({ reviews: [review], isVerbose }: MergedReview, quote: Qu
   const nameSide = (side: SideName): string =>
     nameInventory(side) + (side.kind === 'path' ? '' : ` in ${nameVersion(side)}`);
   const versions = `Compared ${nameVersion(old)} with ${nameVersion(current)}`;
-  // Whether both revisions have the same inventory.
-  const isSame = old.kind !== 'path' && nameInventory(old) === nameInventory(current);
+  const sharesInventory = old.kind !== 'path' && nameInventory(old) === nameInventory(current);
   // No inventory is named if several are compared (only then is `review.inventories` filled), or if there is none.
-  if (review.inventories.length > 0 || (isSame && (old.path === '' || !old.exists)))
+  if (review.inventories.length > 0 || (sharesInventory && (old.path === '' || !old.exists)))
     return versions;
-  return isSame
+  return sharesInventory
     ? `${versions} in ${nameInventory(current)}`
     : `Compared ${nameSide(old)} with ${nameSide(current)}`;
 }
 
+/**
+ * Names the changed files that nothing uses. An `ownerless` file is in `group_vars` or `host_vars`, and is named after
+ * no group or host.
+ */
 function describeOtherFiles(merged: MergedReview, quote: Quote): string {
   const files = selectDoubts(merged, 'other-file').map(({ file, ownerless }) => {
     if (ownerless === undefined) return quote(file);
@@ -81,16 +91,16 @@ function describeOtherFiles(merged: MergedReview, quote: Quote): string {
 }
 
 /** Counts the vaults, roles and plugins that were not read, and about which the review has had to assume something. */
-function describeGaps(merged: MergedReview): string {
+function countUnreadParts(merged: MergedReview): string {
   const missing = selectDoubts(merged, 'missing-code').filter(
     ({ weight }) => weight === 'assumption',
   );
-  const gaps = [
+  const unreadByKind = [
     [selectDoubts(merged, 'unread-vault'), 'vault', 'vaults'],
     [[...missing, ...selectDoubts(merged, 'unread-reader')], 'role or file', 'roles or files'],
     [selectDoubts(merged, 'own-lookup'), 'lookup plugin', 'lookup plugins'],
   ] as const;
-  const counts = gaps.flatMap(([doubts, singular, several]) =>
+  const counts = unreadByKind.flatMap(([doubts, singular, several]) =>
     doubts.length === 0 ? [] : counted(listNames(doubts).length, singular, several),
   );
   return counts.length === 0 ? '' : `Not read: ${joinWithAnd(counts)}`;

@@ -40,19 +40,21 @@ export function describeWays(
   // Each host gets the condition of its own ways. With a single way, all hosts have the same, so that is skipped.
   const visits =
     ways.length > 1 ? ways.flatMap((way) => way.hosts.map((host) => ({ host, way }))) : [];
-  const ofHosts = splitBy(visits, ({ host }) => host).map((ofHost) => ({
+  const wordsByHost = splitBy(visits, ({ host }) => host).map((ofHost) => ({
     host: ofHost[0].host,
     words: describe(ofHost.map(({ way }) => way)),
   }));
-  const byWords = groupedBy(ofHosts, ({ words }) => words);
-  if (byWords.size < 2) return [label, ofHosts[0]?.words ?? describe(ways)];
+  const byWords = groupedBy(wordsByHost, ({ words }) => words);
+  if (byWords.size < 2) return [label, wordsByHost[0]?.words ?? describe(ways)];
   // The hosts differ. For example, one play always runs a role, and another only with `when: tls`.
-  const limits = [...byWords]
+  const hostConditions = [...byWords]
     .filter(([words]) => words !== '')
     .map(([words, alike]) => `on ${nameHosts(alike.map(({ host }) => host))} only ${words}`);
   return [
     label,
-    limits.length > 3 && !isVerbose ? 'under conditions that -v lists' : limits.join('; '),
+    hostConditions.length > 3 && !isVerbose
+      ? 'under conditions that -v lists'
+      : hostConditions.join('; '),
   ];
 }
 
@@ -65,16 +67,22 @@ export function listLabels(ways: readonly Guarded[]): readonly string[] {
 
 /** The condition under which at least one of the ways is taken. Empty if the task runs in any case. */
 function describeAny(ways: readonly Guarded[], isVerbose: boolean, edited: string): string {
-  const all = joinConditions(ways.map(({ conditions }) => conditions));
+  const allConditions = joinConditions(ways.map(({ conditions }) => conditions));
   const guards = joinConditions(ways.map((way) => way.guards));
-  // Whether there are conditions beside `when`. The one that every handler has, that it is notified, does not count.
-  const hasOthers = all.length > guards.length + Number(ways[0]?.isHandler === true);
-  const unedited = (isVerbose && hasOthers ? all : guards).filter((text) => !edited.includes(text));
+  // The condition that every handler has, that it is notified, does not count.
+  const hasMoreThanWhen =
+    allConditions.length > guards.length + Number(ways[0]?.isHandler === true);
+  const unedited = (isVerbose && hasMoreThanWhen ? allConditions : guards).filter(
+    (text) => !edited.includes(text),
+  );
   // Conditions are kept from the start, for as long as they fit. If not even the first does, a short form is printed.
   let room = isVerbose ? Infinity : maxLength;
-  const fitting = unedited.filter(({ length }) => (room -= length) >= 0);
+  const fitting: string[] = [];
+  for (const condition of unedited) {
+    room -= condition.length;
+    if (room >= 0) fitting.push(condition);
+  }
   const [words] = describeConditions(fitting, Infinity);
-
   if (words === undefined) return describeConditions(unedited, maxLength / 2).join();
   return fitting.length < unedited.length ? `${words} and …` : words;
 }

@@ -1,7 +1,7 @@
 /**
- * Groups the changed tasks, files and variables by the hosts that get them, under titles such as "On web[1:2]".
- * Beside each task or file stand its *causes*, the changed variables and files that it reads: "from port 80 → 8080,
- * group_vars/web.yml:3".
+ * Groups the changed tasks, files and variables by the hosts that get them, under titles such as "On web[1:2]". Each
+ * entry is an `Effect`: its printed rows, with its hosts. Beside a task or file stand its *causes*, the changed
+ * variables and files that it reads: "from port 80 → 8080, group_vars/web.yml:3".
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -30,10 +30,7 @@ import { listVersionEffects } from './version-entries.js';
 /** So many causes are named beside an effect. */
 const maxCauses = 4;
 
-/**
- * The *effects* of a change: the tasks and files that change or may change, without those that fail or could not be
- * read.
- */
+/** The tasks and files that change or may change, without those that fail or could not be read. */
 export function listEffects({
   tasks,
   files,
@@ -48,41 +45,42 @@ export function listEffects({
  * that would be alone in its section stands there too, and names its hosts itself.
  */
 export function listHostSections(merged: MergedReview): readonly Section[] {
-  const isUnderPlays = createPlayTest(merged);
-  const entries = listEffects(merged);
+  const isInPlaysSection = createPlayTest(merged);
+  const tasksAndFiles = listEffects(merged);
   // Only a task has a `kind`, and only a file has a `path`. Plays that just start or stop are in the section "Plays".
-  const all = [
+  const unfolded = [
     ...listVersionEffects(merged),
     ...listTaskEffects(
       merged,
-      entries.filter((entry) => 'kind' in entry).filter((task) => !isUnderPlays(task)),
+      tasksAndFiles.filter((entry) => 'kind' in entry).filter((task) => !isInPlaysSection(task)),
     ),
     ...listFileEffects(
       merged,
-      entries.filter((entry) => 'path' in entry),
+      tasksAndFiles.filter((entry) => 'path' in entry),
     ),
   ];
-  const shown = merged.isVerbose ? all : foldEffects(all);
-  const { ofVariables, withCauses } = matchCauses(merged, shown);
-  const effects = [...shown, ...ofVariables];
-  // The first line names the hosts of all tasks and files, or else those of all variables. With `-v`, the empty key
-  // matches no set of hosts, so that every entry names its own.
-  const inFirstLine = merged.isVerbose
+  // Folding shortens the list, as with "12 more tasks".
+  const folded = merged.isVerbose ? unfolded : foldEffects(unfolded);
+  const { ofVariables, withCauses } = matchCauses(merged, folded);
+  const effects = [...folded, ...ofVariables];
+  // A *scope* is a set of hosts with their inventories. The first line of the review names the scope of all tasks and
+  // files, or else that of all variables. With `-v`, the empty key matches no scope, so that every entry names its own.
+  const scopeOfFirstLine = merged.isVerbose
     ? ''
-    : keyOfScope(joinScopes(entries.length > 0 ? entries : effects));
-  // A *scope* is a set of hosts with their inventories. Removals come first.
+    : keyOfScope(joinScopes(tasksAndFiles.length > 0 ? tasksAndFiles : effects));
+  // Removals come first.
   const byScope = groupedBy(
     effects.toSorted((left, right) => Number(right.sign === '-') - Number(left.sign === '-')),
     keyOfScope,
   );
   const otherScopes = [...byScope].flatMap(([key, ofHosts]) =>
-    key === inFirstLine ? [] : [ofHosts],
+    key === scopeOfFirstLine ? [] : [ofHosts],
   );
-  const alone = otherScopes.flatMap((ofHosts) => (ofHosts.length === 1 ? ofHosts : []));
+  const aloneInScope = otherScopes.flatMap((ofHosts) => (ofHosts.length === 1 ? ofHosts : []));
   return [
     ...section('', [
-      ...(byScope.get(inFirstLine) ?? []).map(withCauses),
-      ...alone.map((effect) =>
+      ...(byScope.get(scopeOfFirstLine) ?? []).map(withCauses),
+      ...aloneInScope.map((effect) =>
         withCauses({
           ...effect,
           rows: extendEntry(effect.rows, `on ${describeScope(merged, effect)}`),
@@ -129,17 +127,17 @@ function matchCauses(merged: MergedReview, effects: readonly Effect[]): Causes {
       return { name, changes: ofHosts.length > 0 ? ofHosts : changes };
     });
   });
-  const named = new Set(effects.flatMap(listCauses).flatMap(({ changes }) => changes));
+  const namedAsCause = new Set(effects.flatMap(listCauses).flatMap(({ changes }) => changes));
   const described = new Set<Variable>();
   return {
     ofVariables: variables
-      .filter((variable) => merged.isVerbose || !named.has(variable))
+      .filter((variable) => merged.isVerbose || !namedAsCause.has(variable))
       .map((variable) => toVariableEffect(merged, variable)),
     withCauses: (effect) => {
       const causes = listCauses(effect).map(({ name, changes }) => {
-        const isNews = changes.some((variable) => !described.has(variable));
+        const isFirstMention = changes.some((variable) => !described.has(variable));
         for (const variable of changes) described.add(variable);
-        return isNews ? describeAsCause(name, changes) : name;
+        return isFirstMention ? describeAsCause(name, changes) : name;
       });
       const more = effect.causes.length > maxCauses ? ['…'] : [];
       return extendEntry(

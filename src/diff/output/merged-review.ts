@@ -1,7 +1,7 @@
 /**
- * Merges the reviews of all compared inventories into one, from which the page is written. A finding that staging
- * and production both have becomes one finding that names both. This file also says in words to which hosts a
- * finding applies.
+ * Merges the reviews of all compared inventories into the one that is printed. A *finding* is anything that a review
+ * lists, such as a changed task or a warning. If staging and production both have it, it becomes one finding that names
+ * both. This file also words the hosts to which a finding applies, as in "web1 in production and staging".
  */
 import { nameHosts, type Quote } from '../model/host-words.js';
 import {
@@ -30,13 +30,14 @@ export interface MergedReview extends Pick<ShownRemainder, 'idleEdits'> {
   readonly taskNotices: readonly WithInventories<ShownNotice>[];
   readonly loadFailures: readonly WithInventories<InventoryReview['loadFailures'][number]>[];
   readonly warnings: readonly WithInventories<ShownWarning>[];
+  /** The remarks on what could not be checked. */
   readonly doubts: readonly WithInventories<ShownDoubt>[];
   readonly areHostsKnown: boolean;
   /** True with `-v`. */
   readonly isVerbose: boolean;
 }
 
-/** `rest` has the doubts and edits that belong to no inventory. */
+/** `rest` has the findings that belong to no inventory, such as a changed file that none of them uses. */
 export function mergeReviews(
   reviews: MergedReview['reviews'],
   rest: ShownRemainder | undefined,
@@ -69,19 +70,20 @@ export function gather<Part, Finding extends object>(
   parts: readonly WithInventories<Part>[],
   list: (part: WithInventories<Part>) => readonly Finding[],
 ): readonly WithInventories<Finding>[] {
-  const all = parts.flatMap((part) =>
+  const findings = parts.flatMap((part) =>
     list(part).map((finding) => ({ ...finding, inventories: part.inventories })),
   );
-  if (parts.every(({ inventories }) => inventories.length === 0)) return all;
-  return splitBy(all, keyOf).map((copies) => joinCopies(copies));
+  // With only one inventory, there is nothing to merge.
+  if (parts.every(({ inventories }) => inventories.length === 0)) return findings;
+  return splitBy(findings, keyOf).map((copies) => joinCopies(copies));
 }
 
 /** The fields in which the copies of a finding may differ, at any depth. */
 const unitedLists = new Set(['hosts', 'inventories', 'causes']);
 
 /**
- * Equal for the copies of a finding. A changed variable whose hosts `differ` shows one of them as an example. It is its
- * own key, and so is never merged.
+ * Gives a key that is equal for the copies of a finding. A changed variable with other values or places on some hosts
+ * (`differ`) shows only one host as an example. It is its own key, and so is never merged.
  */
 function keyOf(finding: object): unknown {
   if ('differ' in finding && finding.differ !== 'nothing') return finding;
@@ -89,7 +91,8 @@ function keyOf(finding: object): unknown {
 }
 
 /**
- * Merges the copies of a finding, or of its field `key`: the `unitedLists` are united, and all else is equal anyway.
+ * Merges the copies of a finding, field by field and at any depth. The `unitedLists` are united, and all else is equal
+ * anyway. `key` is the name of the field that the copies come from.
  */
 function joinCopies<Value>(copies: readonly Value[], key = ''): Value {
   const [first] = copies as [Value];
@@ -148,10 +151,12 @@ export function joinScopes(scopes: readonly Scope[]): Scope {
   const hosts = unite(bySize, (scope) => scope.hosts);
   // A scope with a `standIn` and no hosts is a play that matches none. If other scopes have real hosts, only those are
   // named, so the inventories of such a scope are left out.
-  const named = scopes.filter((scope) => scope.hosts.length > 0 || !scope.standIn || !hosts.length);
+  const withNamedInventories = scopes.filter(
+    (scope) => scope.hosts.length > 0 || !scope.standIn || !hosts.length,
+  );
   return {
     hosts,
-    inventories: unite(named, ({ inventories }) => inventories),
+    inventories: unite(withNamedInventories, ({ inventories }) => inventories),
     standIn:
       unite(scopes, ({ standIn = '' }) => standIn)
         .filter(Boolean)

@@ -1,6 +1,9 @@
 /**
- * The section "Warnings" of `--fail-on warning`. Warnings with the same code, subject and description are one entry,
- * with all their places.
+ * Writes the section "Warnings" of `--fail-on warning`. Warnings with the same code, subject and description are one
+ * entry, with all their places:
+ *
+ *     ? CODE: SUBJECT (did you mean NAME?)  in staging  site.yml:4
+ *         DESCRIPTION
  */
 import { type ShownWarning, splitBy, unite, type Group } from '../model/review.js';
 import { aside, at, keepFirst, remark, row, type Entry } from './page.js';
@@ -28,17 +31,18 @@ export function listWarningEntries(merged: MergedReview): readonly Entry[] {
 }
 
 function describeWarning(merged: MergedReview, group: Group<WithInventories<ShownWarning>>): Entry {
-  const [{ code, subject, suggestion, description, remark: more = '' }] = group;
+  const [{ code, subject, suggestion, description, remark: addition = '' }] = group;
   const inventories = unite(group, (warning) => warning.inventories);
 
   const places = group.map(({ place }) => at(place).text);
-  const meant = suggestion === undefined ? '' : ` (did you mean ${suggestion}?)`;
+  const didYouMean = suggestion === undefined ? '' : ` (did you mean ${suggestion}?)`;
   return [
     row('?', [
-      subject === undefined ? code + meant : `${code}: ${subject}${meant}`,
+      subject === undefined ? code + didYouMean : `${code}: ${subject}${didYouMean}`,
+      // The inventories are only named if some lack the warning.
       inventories.length < merged.reviews.length ? inInventories(inventories, String).trim() : '',
       aside(nameSome(places, merged.isVerbose ? Infinity : 3)),
     ]),
-    remark(`${description} ${more}`.trim()),
+    remark(`${description} ${addition}`.trim()),
   ];
 }

@@ -11,8 +11,8 @@ import type { Difference } from '../../inventory/resolve/node-differences.js';
 import type { Both } from '../model/both.js';
 
 /**
- * `additions` are the changes that only the plays see, and `differences` the values behind them. A side is *exposed* if
- * these show that it has a secret in plain text.
+ * `additions` are the changes that only the plays see, such as an edit of `playbooks/group_vars/web.yml`, and
+ * `differences` the values behind them. A side is *exposed* if these show that it has a secret in plain text.
  */
 export function amendDiff(
   diff: Diff,
@@ -20,15 +20,16 @@ export function amendDiff(
   sides: Both<Side>,
   differences: readonly Difference[],
 ): Diff {
+  // `reordered` are the maps whose keys only have another order, without affecting any template.
   const { changes, reordered } = splitReorders(additions);
   // A change about a `file` says that one side cannot read it. That side may have encrypted a value that the other side
   // has in plain text, so the other side counts as exposed.
-  const unread = changes.filter(({ subject }) => subject === 'file');
+  const unreadableFiles = changes.filter(({ subject }) => subject === 'file');
   const exposure = findExposure(sides, differences);
   const exposed = new Set([
     ...diff.exposedSides,
     ...exposure.exposedSides,
-    ...unread.map((change): SideKey => (change.new ? 'old' : 'new')),
+    ...unreadableFiles.map((change): SideKey => (change.new ? 'old' : 'new')),
   ]);
   return {
     ...diff,
@@ -43,15 +44,19 @@ export function amendDiff(
  * Drops from the additions what `listed` has already: the same unreadable file, or the same change on the same host.
  */
 function omitListed(listed: readonly Change[], additions: readonly Change[]): readonly Change[] {
-  const byValues = groupedBy(listed, (change) =>
+  const listedByValues = groupedBy(listed, (change) =>
     change.subject === 'variable' ? keyOfValues(change) : undefined,
   );
-  const files = new Set(listed.flatMap(({ subject, name }) => (subject === 'file' ? name : [])));
+  const listedFiles = new Set(
+    listed.flatMap(({ subject, name }) => (subject === 'file' ? name : [])),
+  );
   return additions.flatMap((change) => {
-    if (change.subject === 'file' && files.has(change.name)) return [];
-    const shown = new Set(byValues.get(keyOfValues(change))?.flatMap(({ hosts = [] }) => hosts));
-    if (change.subject !== 'variable' || shown.size === 0) return change;
-    const hosts = change.hosts?.filter((host) => !shown.has(host)) ?? [];
+    if (change.subject === 'file' && listedFiles.has(change.name)) return [];
+    const listedHosts = new Set(
+      listedByValues.get(keyOfValues(change))?.flatMap(({ hosts = [] }) => hosts),
+    );
+    if (change.subject !== 'variable' || listedHosts.size === 0) return change;
+    const hosts = change.hosts?.filter((host) => !listedHosts.has(host)) ?? [];
     return hosts.length === 0 ? [] : { ...change, hosts };
   });
 }

@@ -1,6 +1,7 @@
 /**
  * One side of `diff`, old or new, with the project around its inventory: the root folder, the plays, and names for its
- * files that are the same on both sides. The sides are two revisions of one folder, or two copies of a project.
+ * files that are the same on both sides. The sides are two revisions of one folder, or two copies of a project. In the
+ * second case, `/a/old/site.yml` and `/a/new/site.yml` both get the name `site.yml`.
  */
 import { resolve, basename } from 'node:path';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
@@ -49,7 +50,10 @@ export interface PlaySide extends OpenSide {
   readonly project: () => Project;
   /** Like `plays`, but also with the playbooks that `--playbook` does not name. */
   readonly allPlays: () => Plays;
-  /** Whether the `group_vars` and `host_vars` in a folder are compared for all who read them. */
+  /**
+   * Whether the comparison covers the `group_vars` and `host_vars` in a folder. With `--playbook`, that holds only for
+   * those beside the inventory or a named playbook.
+   */
   readonly isCompared: (folder: string) => boolean;
   /**
    * Gives a name that is equal for a file and its counterpart on the other side. That is mostly its path below the
@@ -69,9 +73,9 @@ export function openPlaySides(
   renamedPlaybooks: readonly Both<string>[] = [],
 ): Both<PlaySide> {
   const roots = findRoots(system, sides);
-  const named = playbooks.map((path) => withRealFolder(system, resolve(system.cwd, path)));
-  return mapBoth(sides, (open, key) => {
-    const { inventory, side, borrower } = open;
+  const namedPlaybooks = playbooks.map((path) => withRealFolder(system, resolve(system.cwd, path)));
+  return mapBoth(sides, (openSide, key) => {
+    const { inventory, side, borrower } = openSide;
     const root = roots[key];
     const otherRoot = roots[otherOf(key)];
     /** Moves a path in the other copy of the project to the same place in this one. */
@@ -83,36 +87,39 @@ export function openPlaySides(
         [paths.old, paths.new].map((path) => [toThisRoot(path), paths] as const),
       ),
     );
-    const namedOnSide = named.map(toThisRoot).map((path) => renames.get(path)?.[key] ?? path);
+    const namedOnSide = namedPlaybooks
+      .map(toThisRoot)
+      .map((path) => renames.get(path)?.[key] ?? path);
     const inventoryFolders = inventory
       .readSettings(undefined)
-      .inventoryFolders.map((folder) => realPathOn(open, folder));
+      .inventoryFolders.map((folder) => realPathOn(openSide, folder));
     const identify = (path: string): string => {
-      const index = inventoryFolders.findIndex((folder) =>
+      const folderIndex = inventoryFolders.findIndex((folder) =>
         varsFoldersIn(folder).some((varsFolder) => isWithin(varsFolder, path)),
       );
-      if (index >= 0) return `${index}:${relativePath(itemAt(inventoryFolders, index), path)}`;
+      if (folderIndex >= 0)
+        return `${folderIndex}:${relativePath(itemAt(inventoryFolders, folderIndex), path)}`;
       const renamed = renames.get(path);
-      const latest = renamed ? toThisRoot(renamed.new) : path;
-      return isWithin(root, latest) ? relativePath(root, latest) : latest;
+      const newPath = renamed ? toThisRoot(renamed.new) : path;
+      return isWithin(root, newPath) ? relativePath(root, newPath) : newPath;
     };
     /** Returns a function that reads these playbooks once. An empty list means all playbooks of the project. */
-    const opener = (paths: readonly string[]): (() => Plays) =>
+    const createPlayReader = (paths: readonly string[]): (() => Plays) =>
       once(() => {
         const project = openProjectOf(inventory, { root, within: borrower, playbooks: paths });
         return openPlays(project, inventory, side.resolved);
       });
-    const plays = opener(namedOnSide);
+    const plays = createPlayReader(namedOnSide);
     const isCompared = (folder: string): boolean =>
       namedOnSide.length === 0 ||
       inventoryFolders.includes(folder) ||
       plays().project.plays.some((play) => play.folder.path === folder);
     return {
-      ...open,
+      ...openSide,
       root,
       plays,
       project: () => plays().project,
-      allPlays: namedOnSide.length === 0 ? plays : opener([]),
+      allPlays: namedOnSide.length === 0 ? plays : createPlayReader([]),
       isCompared,
       identify: oncePerKey(identify),
       renamedPlaybooks,
@@ -153,11 +160,12 @@ export function targetsLocalhost(play: Play): boolean {
  */
 function findRoots(system: System, sides: Both<OpenSide>): Both<string> {
   const folders = mapBoth(sides, ({ side, home }) => system.realPath(home ?? side.folder));
-  const areInTwoTrees = workTreeOf(system, folders.old) !== workTreeOf(system, folders.new);
+  const areInTwoWorkTrees = workTreeOf(system, folders.old) !== workTreeOf(system, folders.new);
   const roots = mapBoth(folders, (folder, key) => {
     const { files } = sides[key];
+    // `project` is set if the command has found its project in a folder above the working directory.
     const { project } = files.system;
-    const mayBeCopy = areInTwoTrees && project === undefined;
+    const mayBeCopy = areInTwoWorkTrees && project === undefined;
     return findRoot(overlay(system, { project }), folder, files.config(), mayBeCopy);
   });
   // The roots are right if they differ, and each holds its inventory. Otherwise the sides may be two copies below one

@@ -1,11 +1,14 @@
 /**
- * When a change encrypts or decrypts a value, one side has the secret in plain text, and a review must not print it.
- * This file formats the changes of an inventory, and hides that text by two rules:
+ * Hides the plain text of secrets in the changes of an inventory. When a change encrypts or decrypts a value, the old
+ * or the new side has the secret in plain text, and a review must not print it:
  *
- * - A side is *exposed* if it lacks encrypted text that the other side has. Its values are hidden unless they are
- * ordinary edits, because any of them may be that secret.
- * - If the plain text is known, as when `pin 1234` becomes `pin {{ vault_pin }}`, every value with a *copy* of it is
- * hidden.
+ *     old   password: hunter2
+ *     new   password: !vault …
+ *
+ * - The rule for *exposed* sides: a side is exposed if it lacks encrypted text that the other side has. Any of its
+ *   values may be that secret, so they are hidden unless they are ordinary edits.
+ * - The rule for *copies*: if the plain text is known, as when `pin 1234` becomes `pin {{ vault_pin }}`, every value
+ *   that contains `1234` is hidden.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { tagGroup } from '../../inventory/model/safe-name.js';
@@ -32,7 +35,8 @@ import { readsHiddenValue } from './hidden-reads.js';
 import { createCopyHiders, type HideCopies } from './replaced-text.js';
 
 /**
- * `redactedSides` are the sides on which the possible plain text of a secret was hidden. A side may be listed twice.
+ * Formats the changes for printing, and applies both rules. `redactedSides` are the sides on which the possible plain
+ * text of a secret was hidden. A side may be listed twice.
  */
 export function hidePlainText({ changes, sides, exposedSides, replacedTexts }: Diff): {
   readonly changes: readonly DisplayedChange[];
@@ -41,27 +45,26 @@ export function hidePlainText({ changes, sides, exposedSides, replacedTexts }: D
   const redactedSides: SideKey[] = [];
   let shown = changes.map(displayChange);
   /** Applies a rule to all changes, and says whether it has hidden anything. */
-  const apply = (rule: Rule): boolean => {
+  const applyRule = (rule: Rule): boolean => {
     const before = shown;
     shown = before.map(rule);
     return shown.some((change, index) => change !== before[index]);
   };
   for (const key of exposedSides)
-    if (apply(createExposedRule(sides[key], key))) redactedSides.push(key);
+    if (applyRule(createExposedRule(sides[key], key))) redactedSides.push(key);
   const hiders = createCopyHiders(replacedTexts);
   // Copies are hidden on both sides, but only a side that had the plain text is reported as redacted.
-  for (const key of replacedTexts.length === 0 ? [] : sideKeys)
-    if (apply(createCopyRule(hiders[key], key)) && replacedTexts.some(({ side }) => side === key))
-      redactedSides.push(key);
+  for (const key of replacedTexts.length === 0 ? [] : sideKeys) {
+    const hasHidden = applyRule(createCopyRule(hiders[key], key));
+    if (hasHidden && replacedTexts.some(({ side }) => side === key)) redactedSides.push(key);
+  }
   return { changes: shown, redactedSides };
 }
 
 /** Hides something on one side of a change. Returns the same object if there is nothing to hide. */
 type Rule = (change: DisplayedChange) => DisplayedChange;
 
-/**
- * The second rule: hides the values that have a copy of a replaced text, and the results of templates that read one.
- */
+/** Hides the values that contain a known plain text, and the results of the templates that read such a value. */
 function createCopyRule(hide: HideCopies, key: SideKey): Rule {
   const hasCopy = (text: string): boolean => hide(text) !== text;
   const isCopy: SecretTest = (_path, { value }) => hasCopy(String(value));
@@ -76,44 +79,47 @@ function createCopyRule(hide: HideCopies, key: SideKey): Rule {
     let shown = value?.holdsPlainText && texts.some(hasCopy) ? hideValue(change, key) : change;
     // A group of `keyed_groups` may be named after the value.
     if (subject === 'group' && hasCopy(name)) shown = { ...shown, name: redacted };
-    const isRead = derived.some(({ results }) => results.some((result) => readsCopy(result[key])));
-    return isRead ? hideResults(shown, key) : shown;
+    // `derived` has the values of other variables whose templates read the changed one.
+    const isCopyRead = derived.some(({ results }) =>
+      results.some((result) => readsCopy(result[key])),
+    );
+    return isCopyRead ? hideResults(shown, key) : shown;
   };
 }
 
 /** The strings of the variables that are hidden on an exposed side, to be hidden wherever they are read. */
 export function listSuspectedTexts(diff: Diff): readonly ReplacedText[] {
   if (diff.exposedSides.length === 0) return [];
-  const hidden = hidePlainText(diff).changes;
+  const afterHiding = hidePlainText(diff).changes;
   return diff.changes.flatMap((change, index) =>
     diff.exposedSides.flatMap((side) => {
       const value = change[side]?.value;
-      if (value?.kind !== 'node' || hidden[index]?.[side]?.value?.isSecret !== true) return [];
-      // The first rule has hidden this value, so its strings are suspected, except for templates.
+      if (value?.kind !== 'node' || afterHiding[index]?.[side]?.value?.isSecret !== true) return [];
+      // This value is hidden, so each of its strings may be the secret, unless it is a template.
       const literals = textsIn(value.node).filter((text) => !holdsTemplate(text));
       return suspectTexts(literals, side);
     }),
   );
 }
 
-/** The first rule: hides whatever may be the plain text of a secret on an exposed side. */
+/** Hides whatever may be the plain text of a secret on an exposed side. */
 function createExposedRule(side: Side, key: SideKey): Rule {
   const keyedGroups = listKeyedGroups(side);
   const composed = new Set(side.resolved.inventory.ansible.compose.map(({ name }) => name));
   return (change) => {
-    const { subject, name, keys, cause, isSameLayer, [key]: aspect } = change;
-    if (aspect === undefined) return change;
+    const { subject, name, keys, cause, isSameLayer, [key]: ofSide } = change;
+    if (ofSide === undefined) return change;
     let shown = change;
     // A group of `keyed_groups` may be named after the plain text.
     if (subject === 'group' && keyedGroups.has(name)) shown = { ...shown, name: redacted };
-    // The name of such a cause has a condition of the inventory's `groups`, which may compare a variable with the plain
-    // text.
+    // The `cause` says why the value has changed. If that is an entry of the inventory's `groups`, its name quotes a
+    // condition, which may compare a variable with the plain text.
     if (cause?.kind === 'groups') shown = { ...shown, cause: { ...cause, name: redacted } };
-    const { value } = aspect;
+    const { value } = ofSide;
     if (!value?.holdsPlainText) return shown;
     const counterpart = change[otherOf(key)]?.value;
-    // The text of a service or an export belongs to no layer of variables, so only the two values can show that it is
-    // an ordinary edit.
+    // `isSameLayer` is only known for variables. For a service or an export, only the two values can show that the
+    // change is an ordinary edit.
     if (subject !== 'variable')
       return isPlainEdit(value, counterpart) ? shown : hideValue(shown, key);
     // A variable is harmless if the same layer (such as one file) sets it on both sides and `compose` does not compute
@@ -125,7 +131,10 @@ function createExposedRule(side: Side, key: SideKey): Rule {
   };
 }
 
-/** Whether a value is a harmless number, such as `8080` or `720h`. Its JSON and its words differ if a part is hidden. */
+/**
+ * Whether a value is a harmless number, such as `8080` or `720h`. `words` is the value as it is printed for people, and
+ * differs from `json` if a part is hidden.
+ */
 function isQuantity({ json, words }: DisplayValue): boolean {
   return json === words && /\d/.test(json) && !mayBePlainSecret(json);
 }
@@ -151,7 +160,7 @@ function hideResults(change: DisplayedChange, key: SideKey): DisplayedChange {
 function isPlainEdit(value: DisplayValue, counterpart: DisplayValue | undefined): boolean {
   if (counterpart?.holdsPlainText !== true) return false;
   const { json, words, isSecret } = counterpart;
-  // The two forms differ if the value is unsafe, or if a part of it is not known yet.
+  // `json` and `words` differ if the value is `!unsafe`, or if a part of it is hidden or not known yet.
   if (isSecret || json !== words || holdsTemplate(json)) return false;
   if (isNumber(json) && isNumber(value.json)) return true;
   // The first character tells strings, lists and maps apart.

@@ -1,6 +1,6 @@
 /**
- * Words the conditions of tasks as the project has written them, without secrets: those of `when`, of `assert`, and
- * of keywords such as `failed_when`.
+ * Words the conditions of tasks for a review, without secrets: those of `when`, of `assert`, and of keywords such as
+ * `failed_when`. An edited `when` gives "when  use_tls → use_tls and is_public", and a new one "now only if use_tls".
  */
 import type { Check } from '../../analysis/catalog/model.js';
 import { shorten } from '../../base/text/shorten.js';
@@ -14,12 +14,17 @@ import { unite } from '../model/lists.js';
 
 const maxLength = 160;
 
+/** Matches `stage` and `'prod'` in `stage == 'prod'`. */
 const stringOrName = /'[^']*'|"[^"]*"|\w+/g;
 
 /** A longer pair of conditions takes a line for each. */
-const maxShort = 90;
+const maxOnOneLine = 90;
 
-/** On a side that may have the plain text of a secret, the strings in the condition are hidden. */
+/**
+ * Shows one condition of the side `key`. `hideCopies` hides the texts that are known to be secrets. If the change
+ * encrypts or decrypts something, the side that may have the plain text is in `redactedSides`, and all strings in its
+ * conditions are hidden.
+ */
 export function publishCondition(
   code: string,
   key: SideKey,
@@ -46,11 +51,13 @@ export function publishWhen(
 ): string | undefined {
   // A string of a `when` may be the plain text of a secret only if a variable has taken its place. So a side stays
   // redacted only if the other side has a new name, which is a word that starts with no quote.
-  const words = keepUnshared<string>(
+  const unsharedTokens = keepUnshared<string>(
     mapBoth(conditions, (codes) => codes.join(' ').match(stringOrName) ?? []),
   );
   const redactedSides = new Set(
-    [...hiding.redactedSides].filter((key) => words[otherOf(key)].some((word) => /^\w/.test(word))),
+    [...hiding.redactedSides].filter((key) =>
+      unsharedTokens[otherOf(key)].some((token) => /^\w/.test(token)),
+    ),
   );
   const { old, new: current } = mapBoth(
     publishEdited(conditions, { ...hiding, redactedSides }),
@@ -79,49 +86,53 @@ export function publishChecks(
   const codes = mapBoth(checks, (list) => list.map(({ written }) => written));
   // `holds` is the result of a condition, and is undefined if only a run decides it.
   const oldResults = new Map(checks.old.map(({ written, holds }) => [written, holds]));
-  const results = checks.new.flatMap(({ written, holds }) => {
+  const newResults = checks.new.flatMap(({ written, holds }) => {
     const heldBefore = oldResults.get(written);
     const isNewlyViolated = label === 'that' && holds === false && heldBefore !== false;
     const hasTurned = holds !== undefined && heldBefore === !holds;
     const code = shorten(publishCondition(written, 'new', hiding), maxLength);
     return isNewlyViolated || hasTurned ? line(' ', [label, code, `is now ${String(holds)}`]) : [];
   });
-  return [...listEdits(label, publishEdited(codes, hiding)), ...results];
+  return [...listEdits(label, publishEdited(codes, hiding)), ...newResults];
 }
 
+/** One replaced condition gives "old → new". Otherwise each removed and each added condition has its own line. */
 function listEdits(
   label: string,
   { old, new: current }: Both<readonly string[]>,
 ): readonly ChangeLine[] {
   if (old.length !== 1 || current.length !== 1)
     return [
-      ...old.map((code, index) => line('-', [label, cut(code, current[index])])),
-      ...current.map((code, index) => line('+', [label, cut(code, old[index])])),
+      ...old.map((code, index) => line('-', [label, shortenAgainst(code, current[index])])),
+      ...current.map((code, index) => line('+', [label, shortenAgainst(code, old[index])])),
     ];
   const [before, after] = contrast(old.join(), current.join());
   if (before === after) return [line(' ', [label, before, 'changed (not shown)'])];
-  return before.length + after.length <= maxShort
+  return before.length + after.length <= maxOnOneLine
     ? [line(' ', [label, `${before} → ${after}`])]
     : [line('-', [label, before]), line('+', [label, after])];
 }
 
-function cut(code: string, counterpart = ''): string {
+/** Cuts a long condition down to the parts in which it differs from its counterpart. */
+function shortenAgainst(code: string, counterpart = ''): string {
   return code.length <= maxLength ? code : contrast(code, counterpart)[0];
 }
 
-/** How Ansible's users would call the conditions that no `when` states. The other kinds only appear with `-v`. */
+/**
+ * The labels for the conditions that are written as no `when`, in the words of Ansible's users. The other kinds only
+ * appear with `-v`.
+ */
 const labels: Readonly<Partial<Record<NonNullable<OpenCondition['kind']>, string>>> = {
   play: 'hosts chosen during the run',
   choice: 'file chosen during the run',
-
   rescue: 'rescue',
   once: 'run_once',
   kept: 'force: false',
 };
 
 /**
- * The fields of an entry for the conditions that only a run decides: all of them, those written as `when`, and
- * labels for the others.
+ * Words the conditions that only a run decides. `conditions` has all of them, `guards` those that are written as
+ * `when`, and `labels` a short name for each of the others.
  */
 export function publishGuards(
   conditions: readonly OpenCondition[],

@@ -1,6 +1,6 @@
 /**
- * Collects the files in which `find-labelled.ts` looks for variables that are used as secrets: all templates, tasks
- * and variables files of a project.
+ * Lists the files that are searched for variables which are used as secrets, as `token` is in `password = {{ token }}`.
+ * These are all templates, tasks and variables files of a project. `find-labelled.ts` does the search.
  */
 import { join } from 'node:path';
 import type { Files } from '../../ansible/files/files.js';
@@ -28,6 +28,7 @@ export function listTemplates(
   return [
     ...new Set([
       ...ofInventories.map((source) => markTemplate(places.new, source)),
+      // `keep` caches the result until one of the files changes.
       ...files.keep(listPaths, root, () => readAll(places.new, listPaths(files, root))),
       ...readAll(
         places.old,
@@ -51,6 +52,7 @@ function readAll(
   });
 }
 
+/** Marks a file in `templates/`, which is to be read as text even if it is named like YAML. */
 function markTemplate(place: ProjectPlace, source: Source): TemplatedFile {
   return liesIn(place, source.path, 'templates') ? { ...source, isInTemplates: true } : source;
 }
@@ -69,7 +71,7 @@ function listPaths(files: Files, root: string): readonly string[] {
   };
   const roots = [root, ...listRolesPaths(system, files.config())];
   const walked = files.walk(roots, { maxEntries, skipsFolder }).files;
-  const skipped = folders.flatMap((folder) =>
+  const notWalked = folders.flatMap((folder) =>
     (system.listFolder(folder) ?? [])
       .filter((name) =>
         name.startsWith('.')
@@ -78,5 +80,5 @@ function listPaths(files: Files, root: string): readonly string[] {
       )
       .map((name) => join(folder, name)),
   );
-  return [...walked, ...skipped, ...files.walk(skipped, { maxEntries }).files];
+  return [...walked, ...notWalked, ...files.walk(notWalked, { maxEntries }).files];
 }

@@ -1,7 +1,10 @@
 /**
- * Finds, from the text of a template alone, which variables each `{{ … }}` (an *output*) may write. For `key = {{
- * keys[stage] | default(fallback) }}` these are `keys` and `fallback`, but not `stage`, which only chooses the
- * value.
+ * Finds, from the text of a template alone, which variables each `{{ … }}` (an *output*) may write:
+ *
+ *     key = {{ keys[stage] | default(fallback) }}
+ *
+ * This writes `keys` or `fallback`, but not `stage`, which only chooses the value. A variable is given as `ValueKeys`,
+ * its path: `db.pass` is `['db', 'pass']`.
  */
 import { openTemplates } from '../../formats/jinja/expressions.js';
 import { scanJinja, type JinjaToken, type ValueKeys } from '../../formats/jinja/scan-jinja.js';
@@ -30,15 +33,17 @@ export function readOutputs(text: string): TemplateOutputs {
   let filled = '';
   let offset = 0;
   for (const { start, end } of listTags(text)) {
+    // The inside of the tag, without the signs that control whitespace, as in `{{- name -}}`.
     const code = text.slice(start + 2, end - 2).replaceAll(/^[-+]|-$/g, '');
     // An output is read only when it is asked for, so it keeps the locals that are bound at this point.
-    const visible = locals;
+    const localsHere = locals;
     filled += text.slice(offset, start);
     offset = end;
+    // The second character tells `{% statement %}` and `{{ output }}` from `{# comment #}`.
     if (text[start + 1] === '%') locals = bind(code, locals);
     if (text[start + 1] !== '{') continue;
     filled += `Output${outputs.length}Z`;
-    outputs.push(once(() => listResultVariables(code, visible)));
+    outputs.push(once(() => listResultVariables(code, localsHere)));
   }
   filled += text.slice(offset);
   return {
@@ -54,8 +59,8 @@ export function readOutputs(text: string): TemplateOutputs {
 }
 
 /**
- * The ranges of Jinja's tags. After one that is never closed, as in a comment of YAML, only the tags within one line
- * are found.
+ * The ranges of Jinja's tags. A tag that is never closed, such as a `{{` in a comment of YAML, ends at `Infinity`.
+ * After it, only the tags that open and close on one line are found.
  */
 export function listTags(text: string): readonly OffsetRange[] {
   return openTemplates(text).flatMap(({ start, end }) =>
@@ -72,11 +77,11 @@ const binding = /^\s*(?:for[\s(]+(?:\w+\s*,\s*)?(\w+)[\s)]+in\b|(?:set|with)\s+(
 
 /** Adds the name that a statement binds, if any, to the locals. */
 function bind(statement: string, locals: Locals): Locals {
-  const [head, item, name = item] = binding.exec(statement) ?? [];
+  const [head, loopVariable, name = loopVariable] = binding.exec(statement) ?? [];
   if (head === undefined || name === undefined) return locals;
-  const given = listResultVariables(statement.slice(head.length), locals).slice(0, maxFollowed);
+  const sources = listResultVariables(statement.slice(head.length), locals).slice(0, maxFollowed);
   // The variable of a `for` stands for any item of its list, which the key `null` says.
-  const paths = item === undefined ? given : given.map((keys) => [...keys, null]);
+  const paths = loopVariable === undefined ? sources : sources.map((keys) => [...keys, null]);
   return new Map([...locals].slice(-maxFollowed)).set(name, paths);
 }
 
@@ -91,25 +96,27 @@ function listResultVariables(code: string, locals: Locals): readonly ValueKeys[]
   const tokens = scanJinja(code, 'expression');
   const paths: ValueKeys[] = [];
   const outermost: Level = { gives: true, isCondition: false };
-  const brackets = [outermost];
+  const openLevels = [outermost];
   for (const [index, { kind, text, keys }] of tokens.entries()) {
-    if (/^[)\]}]$/.test(text)) brackets.pop();
-    const level = brackets.at(-1) ?? outermost;
+    if (/^[)\]}]$/.test(text)) openLevels.pop();
+    const level = openLevels.at(-1) ?? outermost;
     if (text === 'if' || text === 'else') level.isCondition = text === 'if';
     if (/^[([{]$/.test(text))
-      brackets.push({
+      openLevels.push({
         gives: mayBecomeResult(level) && passesOn(tokens[index - 1]),
         isCondition: false,
       });
     // `keys` is the path of the variable up to this token. A string has one if it names a variable or a part of one, as
     // in `db['pass']` or `lookup('vars', 'name')`, so it is judged by the level outside its brackets.
-    const around = kind === 'string' ? (brackets.at(-2) ?? outermost) : level;
-    if (keys === undefined || !mayBecomeResult(around)) continue;
+    const decidingLevel = kind === 'string' ? (openLevels.at(-2) ?? outermost) : level;
+    if (keys === undefined || !mayBecomeResult(decidingLevel)) continue;
     // A later token of the same path, as in `db.pass`, has more keys and replaces it.
     if (kind !== 'variable' && paths.at(-1)?.[0] === keys[0]) paths.pop();
     // A variable that is only compared or tested is not written.
     if (!/^(?:[=!]=|is|in)$/.test(tokens[index + 1]?.text ?? '')) paths.push(keys);
   }
+  // A local is replaced by the variables behind it. After `{% for user in users %}`, `user.key` is the `key` of any
+  // item of `users`.
   return paths.flatMap(
     (keys) => locals.get(keys[0] ?? '')?.map((bound) => [...bound, ...keys.slice(1)]) ?? [keys],
   );
@@ -127,7 +134,10 @@ function mayBecomeResult({ gives, isCondition }: Level): boolean {
   return gives && !isCondition;
 }
 
-/** Whether the bracket after a token holds values that can become the result. */
+/**
+ * Whether the bracket after a token holds values that can become the result. It does in `a ~ (b)` and `default(b)`, but
+ * not in `keys[b]` or `lookup(b)`.
+ */
 function passesOn(previous: JinjaToken | undefined): boolean {
   if (previous === undefined || previous.kind === 'keyword') return true;
   return previous.kind === 'operator'

@@ -24,7 +24,7 @@ import { hasPlaybooks } from './no-inventory.js';
 
 /** What the review is to be about, and who reads it. */
 export interface Purpose {
-  /** True for `--tasks`, `--files` and a gate. */
+  /** True for `--tasks`, `--files` and `--fail-on`. */
   readonly asksForTasks: boolean;
   /** The values of `--playbook`. */
   readonly playbooks: readonly string[];
@@ -35,6 +35,7 @@ export interface Purpose {
 interface RepositoryRequest extends Purpose {
   /** The absolute paths of the inventories. */
   readonly paths: readonly string[];
+  /** The revisions or paths on the command line. */
   readonly operands: readonly DiffOperand[];
   /** True if the user has pointed to the inventory, as with `-i`. */
   readonly isNamed: boolean;
@@ -49,13 +50,13 @@ export async function chooseRepository(
   const { system } = machine;
   const { paths } = request;
   const projectFolder = system.realPath(runFolder(system));
-  const lookup = await findRepository(system, paths[0] ?? projectFolder);
-  if (lookup.ok && lookup.value.repository.root === projectFolder)
-    return ok(lookup.value.repository);
+  const aroundInventory = await findRepository(system, paths[0] ?? projectFolder);
+  if (aroundInventory.ok && aroundInventory.value.repository.root === projectFolder)
+    return ok(aroundInventory.value.repository);
   const project = await openRepository(system, projectFolder);
   // The inventory is in no repository.
-  if (!lookup.ok) return project.ok && request.mayLackHistory ? project : lookup;
-  const ofInventory = lookup.value.repository;
+  if (!aroundInventory.ok) return project.ok && request.mayLackHistory ? project : aroundInventory;
+  const ofInventory = aroundInventory.value.repository;
   // There is no choice if the working directory is in no repository, or belongs to that of the inventory. `readForeign`
   // gives a test for the paths that belong neither to a repository nor to its submodules.
   if (!project.ok || !(await readForeign(system, ofInventory))(projectFolder))
@@ -81,13 +82,13 @@ async function chooseBetween(
   const { system } = machine;
   const { operands } = request;
   const isSubmodule = !(await readForeign(system, project))(ofInventory.root);
-  // True for `REVISION:PATH`.
+  // An operand of the form `REVISION:PATH` asks for the inventory's repository.
   const hasPath = operands.some((operand) => 'path' in operand && operand.path !== undefined);
   const isAboutProject =
     !hasPath &&
     ((isSubmodule && !request.isNamed) || comparesPlaysOf(machine, project, ofInventory, request));
-  // There is no fallback for a shallow clone, or if the inventory is no submodule. If the project lacked a revision,
-  // comparing the inventory's repository instead would let any edit of the project pass.
+  // If the project is meant and merely lacked a revision, comparing the inventory's repository instead would let any
+  // edit of the project pass. So that fallback exists only for a submodule, and not in a shallow clone.
   if (isAboutProject && (!isSubmodule || (await isShallow(project)))) return ok(project);
   // A published review must not even show the names of the changed files of another repository.
   if (!isSubmodule && request.isPublished) {

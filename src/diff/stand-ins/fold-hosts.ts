@@ -23,17 +23,18 @@ export function foldStandIns(
   { standIns }: UnknownHosts,
   allHosts: readonly string[],
 ): Comparison {
-  const fold = createFolder(standIns, allHosts);
+  const shorten = createFolder(standIns, allHosts);
   const foldEntry = <Entry extends { readonly hosts: readonly string[] }>(entry: Entry): Entry => ({
     ...entry,
-    hosts: fold(entry.hosts),
+    hosts: shorten(entry.hosts),
   });
   const foldChange = (change: Change): Change => ({
     ...change,
     old: withoutMadeUpPlace(change.old),
     new: withoutMadeUpPlace(change.new),
-    hosts: change.hosts && fold(change.hosts),
+    hosts: change.hosts && shorten(change.hosts),
   });
+  // A doubt is a remark on what was not checked. Only two kinds of them list hosts.
   const foldDoubt = (doubt: Doubt): Doubt => {
     if (doubt.kind === 'version-change') return foldEntry(doubt);
     return doubt.kind === 'uncompared-file'
@@ -70,19 +71,20 @@ export function createFolder(
   standIns: UnknownHosts['standIns'],
   allHosts: readonly string[],
 ): (hosts: readonly string[]) => readonly string[] {
-  // A *guest*, the only kind of stand-in with `visits`, stands for a group or host that no play names. A list counts as
-  // "any host" even if it lacks the guests.
+  // A *guest* is a stand-in for a group or host that no play names. Only guests have `visits`, the plays that they
+  // join. A list counts as "any host" even if it lacks the guests.
   const guests = new Set(standIns.flatMap(({ name, visits }) => (visits ? name : [])));
-  // One stand-in may serve several groups that have the same plays and variables. The list names them all.
+  // One stand-in may serve several groups that have the same plays and variables. It has `absorbed` the stand-ins of
+  // those groups, and the list names them all.
   const absorbedBy = new Map(standIns.map(({ name, absorbed = [] }) => [name, absorbed]));
-  const everyone = allHosts.filter((host) => !guests.has(host));
+  const hostsWithoutGuests = allHosts.filter((host) => !guests.has(host));
   return oncePerObject((hosts: readonly string[]) => {
     const listed = new Set(hosts.flatMap((host) => [host, ...(absorbedBy.get(host) ?? [])]));
     // The implicit `localhost` is no host of the inventory, so "any host" does not include it.
-    const hasImplicitHost = listed.has('localhost') && !everyone.includes('localhost');
-    if (everyone.every((host) => listed.has(host)))
+    const hasImplicitHost = listed.has('localhost') && !hostsWithoutGuests.includes('localhost');
+    if (hostsWithoutGuests.every((host) => listed.has(host)))
       return hasImplicitHost ? [anyHost, 'localhost'] : [anyHost];
-    const isIncluded = (name: string): boolean => {
+    const isCoveredByWider = (name: string): boolean => {
       // If the list has the stand-in that is in no group, the change does not depend on the variables of a guest.
       if (guests.has(name)) return listed.has(hostOfNoGroup);
       if (!isStandInName(name)) return false;
@@ -93,6 +95,6 @@ export function createFolder(
         return wider !== name && listed.has(wider);
       });
     };
-    return [...listed].filter((name) => !isIncluded(name));
+    return [...listed].filter((name) => !isCoveredByWider(name));
   });
 }

@@ -1,6 +1,6 @@
 /**
- * Says why a value that only a run knows may differ between the sides, as in "port, db_host changed". It names the
- * *inputs* that differ: the variables and files that the value has read.
+ * Says why a value that only a run knows may differ between the sides. It names the *inputs* that differ: the variables
+ * and files that the value has read. If `port` is edited, `"{{ result.stdout }}:{{ port }}"` gives "port changed".
  */
 import type { Digests } from '../../../analysis/host-files/digests.js';
 import { givenName } from '../../../analysis/host-files/engine.js';
@@ -39,23 +39,26 @@ const namelessKinds: ReadonlySet<Input['kind']> = new Set([
  */
 function listChangedInputs(inputs: Both<Inputs>): readonly string[] {
   // `givenName` is an internal name under which a template gets a value, and would mean nothing to the reader.
-  const all = mapBoth(inputs, (ofSide) =>
+  const nameable = mapBoth(inputs, (ofSide) =>
     listInputs(ofSide).filter(
       ({ kind, name }) => name !== '' && name !== givenName && !namelessKinds.has(kind),
     ),
   );
-  const lone = keepUnshared(all, ({ name }) => name);
-  const loneFiles = new Set(
-    [...lone.new, ...lone.old].flatMap(({ kind, name }) =>
+  const readOnOneSide = keepUnshared(nameable, ({ name }) => name);
+  const filesOnOneSide = new Set(
+    [...readOnOneSide.new, ...readOnOneSide.old].flatMap(({ kind, name }) =>
       kind === 'unread' || kind === 'file' ? name : [],
     ),
   );
-  const differing = keepUnshared(all, ({ name, text }) => `${name}\n${text}`);
-  const changed = [...differing.new, ...differing.old].filter(({ name }) => !loneFiles.has(name));
-  // An input of the kind `decides` stands for code that only a run evaluates, and `unread` for a file that was not
-  // read. They are named only if no written value differs.
-  const written = changed.filter(({ kind }) => kind !== 'decides' && kind !== 'unread');
-  return unite(written.length > 0 ? written : changed, ({ name }) =>
+  const unshared = keepUnshared(nameable, ({ name, text }) => `${name}\n${text}`);
+  const changed = [...unshared.new, ...unshared.old].filter(
+    ({ name }) => !filesOnOneSide.has(name),
+  );
+  // An input of the kind `decides` has a text that only serves to notice a change, such as code that only a run
+  // evaluates. `unread` stands for a file that was not read. Both are named only if no written value differs.
+  const changedValues = changed.filter(({ kind }) => kind !== 'decides' && kind !== 'unread');
+  return unite(changedValues.length > 0 ? changedValues : changed, ({ name }) =>
+    // `hostvars.⟦db⟧.users[2].name`, in which `⟦db⟧` is a made-up host, becomes `users`.
     shorten(withoutStandIn(name).replace(/\[\d+\].*/s, ''), 60),
   );
 }

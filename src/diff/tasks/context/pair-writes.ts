@@ -1,6 +1,10 @@
 /**
- * Finds how the calls that differ change the files on hosts, and gives the old and the new *write* of each such file.
- * Unchanged tasks are evaluated too if they may write the same path, since the last write decides what a file holds.
+ * Finds how the changed tasks change the files on hosts, and gives the old and the new *write* of each such file: what
+ * one task puts at one destination. Unchanged tasks are evaluated too if they may write the same path, since the last
+ * write decides what a file holds:
+ *
+ *     - template: {src: motd.j2, dest: /etc/motd}    # edited
+ *     - copy: {content: Closed, dest: /etc/motd}     # unchanged, but it overwrites the edit
  */
 import {
   findReceiver,
@@ -30,27 +34,27 @@ export function pairChangedWrites(
   { formerNames }: Edits,
 ): readonly WritePair[] {
   const { differences, catalogs, reached, digests, work } = compared;
-  const writing = differences.filter((difference) => {
+  const writingDifferences = differences.filter((difference) => {
     const { host, suspects, switches, hiddenBy } = difference;
     // A difference does not count if its host is made up, if the call only may differ (`suspects`, `hiddenBy`), or if
     // it happens only when a run sets a variable (`switches`).
     const isDefinite = host !== otherHost && !suspects && !switches && !hiddenBy;
     return isDefinite && listWrites(difference).length > 0;
   });
-  if (writing.length === 0) return [];
-  const paths = new Set(writing.flatMap(listWrites).map(({ path }) => path));
-  const byHost = indexChangedPaths(sides, writing);
-  const newNames = addFormerNames(byHost, formerNames);
-  const unfinished = new Set<string>();
-  const isSpent = work.startStage();
+  if (writingDifferences.length === 0) return [];
+  const paths = new Set(writingDifferences.flatMap(listWrites).map(({ path }) => path));
+  const pathsByHost = indexChangedPaths(sides, writingDifferences);
+  const newNames = addFormerNames(pathsByHost, formerNames);
+  const unfinishedHosts = new Set<string>();
+  const isWorkSpent = work.startStage();
   /**
    * `listHostFiles` calls this for each task that the comparison has not evaluated. It is evaluated only if it may
    * write one of the changed paths of the host, or is delegated and so may write on another host.
    */
   const listOthers: Within['listOthers'] = (step, host, evaluate) => {
-    if (!isDelegated(step) && byHost.get(host)?.mayBeWrittenAt(step) !== true) return [];
-    if (isSpent()) {
-      unfinished.add(host);
+    if (!isDelegated(step) && pathsByHost.get(host)?.mayBeWrittenAt(step) !== true) return [];
+    if (isWorkSpent()) {
+      unfinishedHosts.add(host);
       leaveOut(compared, 'calls', step, host);
       return [];
     }
@@ -58,13 +62,15 @@ export function pairChangedWrites(
     for (const entry of entries) if (entry.kind === 'call') work.count(entry, host);
     return entries;
   };
-  const hasPlaybook = createPlaybookTest(sides, compared, writing);
-  // For each side, ask which tasks write the changed paths. `within` supplies the calls that are evaluated already.
+  const hasPlaybook = createPlaybookTest(sides, compared, writingDifferences);
+  // For each side, ask which tasks write the changed paths. `within` narrows that question, and supplies the results of
+  // the tasks that are evaluated already (`reached`).
   const files = mapBoth(catalogs, ({ plays }, key) => {
-    // The stop of the kind `components` writes the files of the services of a typed inventory.
+    // The services of a typed inventory write files too. They are compared as a playbook that starts with an entry of
+    // the kind `components`.
     const components = compared.playbooks.find(({ stops }) => stops[key][0]?.kind === 'components');
     const within: Within = {
-      hosts: new Set(byHost.keys()),
+      hosts: new Set(pathsByHost.keys()),
       paths: [...paths],
       calls: reached[key],
       listOthers,
@@ -78,14 +84,15 @@ export function pairChangedWrites(
       within,
     };
     return listHostFiles(plays, question, sides[key].plays())
-      .filter(({ host, path }) => byHost.get(host)?.paths.has(path))
+      .filter(({ host, path }) => pathsByHost.get(host)?.paths.has(path))
       .map((file) => ({ ...file, host: newNames.get(file.host) ?? file.host }));
   });
   // `doubtReplaced` marks a dropped file that may still be written, under a path that only a run knows.
   const pairs = doubtReplaced(
-    pairFiles(sides, files, digests).filter(({ host }) => !unfinished.has(host)),
+    pairFiles(sides, files, digests).filter(({ host }) => !unfinishedHosts.has(host)),
   );
-
+  // Without known hosts, a file that one group gains may be the one that another group loses, which `addFormerContents`
+  // adds as a possible change. `shareContents` lets the pairs with the same changed lines share their contents.
   return shareContents(
     areHostsKnown(sides.new) ? pairs : addFormerContents(pairs, digests),
     digests,
@@ -94,14 +101,14 @@ export function pairChangedWrites(
 
 /** Gives the old name of each renamed host the paths of the new one. Returns the new names by the old. */
 function addFormerNames(
-  byHost: Map<string, ChangedPaths>,
+  pathsByHost: Map<string, ChangedPaths>,
   formerNames: Edits['formerNames'],
 ): ReadonlyMap<string, string> {
   const newNames = new Map<string, string>();
   for (const [name, former] of formerNames) {
-    const changed = byHost.get(name);
-    if (changed === undefined || byHost.has(former)) continue;
-    byHost.set(former, changed);
+    const changed = pathsByHost.get(name);
+    if (changed === undefined || pathsByHost.has(former)) continue;
+    pathsByHost.set(former, changed);
     newNames.set(former, name);
   }
   return newNames;
@@ -119,44 +126,50 @@ interface ChangedPaths {
 }
 
 /**
- * Each host has its own paths, since a new host gets every file, and the others only a few. Hosts with equal paths
- * share one object.
+ * Maps each host to its changed paths. A path counts for the host that runs the task, and for the target of a
+ * `delegate_to`. Each host has its own paths, since a new host gets every file, and the others only a few. Hosts with
+ * equal paths share one object.
  */
 function indexChangedPaths(
   sides: Both<PlaySide>,
-  writing: readonly Difference[],
+  writingDifferences: readonly Difference[],
 ): Map<string, ChangedPaths> {
-  const byHost = new Map<string, Set<string>>();
-  for (const difference of writing)
+  const pathsByHost = new Map<string, Set<string>>();
+  for (const difference of writingDifferences)
     for (const write of listWrites(difference))
       for (const host of [
         difference.host,
         write.target ?? difference.host,
         hostOf(sides, difference, write),
       ])
-        memo(byHost, host, () => new Set()).add(write.path);
+        memo(pathsByHost, host, () => new Set()).add(write.path);
   const shared = new Map<string, ChangedPaths>();
   const share = (paths: ReadonlySet<string>): ChangedPaths =>
     memo(shared, [...paths].join('\n'), () => ({
       paths,
       mayBeWrittenAt: chooseByDestination([...paths]),
     }));
-  return new Map(Array.from(byHost, ([host, paths]) => [host, share(paths)]));
+  return new Map(Array.from(pathsByHost, ([host, paths]) => [host, share(paths)]));
 }
 
-/** Returns a test for the playbooks in which other writers count. It takes the name that both sides give a playbook. */
+/**
+ * Returns a test for the playbooks that are searched for other tasks which write a changed path. It takes the name from
+ * `identify`, which is equal on both sides.
+ */
 function createPlaybookTest(
   sides: Both<PlaySide>,
   { catalogs }: CatalogDiff,
-  writing: readonly Difference[],
+  writingDifferences: readonly Difference[],
 ): (name: string) => boolean {
-  const changed = new Set(
+  const changedPlaybooks = new Set(
     sideKeys.flatMap((key) =>
-      writing.flatMap(({ calls }) => calls[key]?.step.run.playbook ?? []).map(sides[key].identify),
+      writingDifferences
+        .flatMap(({ calls }) => calls[key]?.step.run.playbook ?? [])
+        .map(sides[key].identify),
     ),
   );
   // The playbooks of each side. The empty name stands for the services.
-  const all = mapBoth(
+  const playbooks = mapBoth(
     catalogs,
     ({ planned }, key) =>
       new Set(['', ...planned.map(({ playbook }) => playbook)].map(sides[key].identify)),
@@ -165,6 +178,6 @@ function createPlaybookTest(
   // changed one is new or gone, since its files are then compared with those of the others.
   const takesAll =
     sides.new.project().isNamed ||
-    [...changed].some((name) => !all.old.has(name) || !all.new.has(name));
-  return (name) => takesAll || changed.has(name);
+    [...changedPlaybooks].some((name) => !playbooks.old.has(name) || !playbooks.new.has(name));
+  return (name) => takesAll || changedPlaybooks.has(name);
 }

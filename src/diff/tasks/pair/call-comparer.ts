@@ -1,7 +1,12 @@
 /**
- * Decides whether two calls are the same. A *call* is one use of a module on one host. What counts is its module,
- * arguments, keywords, open conditions, written files and notified handlers, but not its name or its place. A *digest*
- * is a short text that is equal for equal values.
+ * Decides whether two calls are the same. A *call* is one use of a module on one host, with its arguments evaluated.
+ * With `web_package: nginx`, these two tasks make the same call:
+ *
+ *     - {name: Install, apt: {name: nginx}}
+ *     - {name: Install the server, apt: "name={{ web_package }}"}
+ *
+ * What counts is the module, arguments, keywords, written files and notified handlers, and the conditions that only a
+ * run decides. The name and the place of the task do not count.
  */
 import type { Call } from '../../../analysis/catalog/model.js';
 import type { Digests } from '../../../analysis/host-files/digests.js';
@@ -25,7 +30,7 @@ import { isOnBothSides } from '../../inventory/pair-lists.js';
 
 export interface CallComparer {
   readonly digests: Digests;
-  /** Equal for equal calls. */
+  /** Gives a short text that is equal for equal calls. `digests` does the same for their parts. */
   readonly digestOf: (call: Call) => string;
   /** False if a side lacks the call. */
   readonly isSame: (calls: Both<Call | undefined>) => boolean;
@@ -55,6 +60,7 @@ export function createComparer(
         parts,
         digests.ofConditions(call.conditions),
         handlersOf(call),
+        // What the parts that only a run knows are computed from.
         digests.ofInputs(call.inputs),
         files,
         // An edited condition of `assert` is a difference even if it holds on both sides.
@@ -62,9 +68,9 @@ export function createComparer(
       ]),
     );
   });
-  // Equal digests are not enough, since they ignore the collection of a module, refused conditions, the name of a
-  // source file, and the types of values.
-  const answers = oncePerObject((old: Call) =>
+  // Equal digests are not enough. They ignore the collection of a module, whether new versions of Ansible refuse a
+  // condition, the name of a source file, and the types of values. The answer is cached for each pair of calls.
+  const isSameAs = oncePerObject((old: Call) =>
     oncePerObject((current: Call) => {
       const calls = { old, new: current };
       return (
@@ -81,7 +87,7 @@ export function createComparer(
     digestOf,
     handlersOf,
     isEdited,
-    isSame: (calls) => isOnBothSides(calls) && answers(calls.old)(calls.new),
+    isSame: (calls) => isOnBothSides(calls) && isSameAs(calls.old)(calls.new),
   };
 }
 
@@ -101,7 +107,10 @@ export interface PlacedCall {
 }
 
 export interface CallPair extends Both<PlacedCall | undefined> {
-  /** For an item of an edited loop that has no counterpart: another item of its task on the other side. */
+  /**
+   * For an item of an edited loop that has no counterpart: the call that the other side makes for another item. It
+   * shows that the task itself remains.
+   */
   readonly fellow?: Call | undefined;
 }
 

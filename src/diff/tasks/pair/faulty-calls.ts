@@ -1,10 +1,11 @@
 /**
- * Collects the calls of the new side that have a *fault*, such as an undefined variable or a missing template.
- * `diff/failures/` later decides whether each fault is new, so this file also finds the old version of the task.
+ * Collects the calls of the new side that have a *fault*, such as an undefined variable or a missing template. A call
+ * is one use of a module on one host. `diff/failures/` later decides whether each fault is new, so this file also finds
+ * the old version of the task.
  *
- * A *step* is a task, or the start of a play, role or file. A *call* is one use of a module that a host makes at a step.
- * The two sides of a playbook are lined up in *rows*, as in a diff of texts. Each side of a row holds a *stop*, which
- * wraps a step. An edited task has two rows, each with one empty side:
+ * For that, the two sides of a playbook are lined up in *rows*, as in a diff of texts. Each side of a row holds a
+ * `Stop`, whose `step` is a task or the start of a play, role or file. An edited task has two rows, each with one empty
+ * side:
  *
  *     row   old                  new
  *     0     command: sync        command: sync
@@ -38,8 +39,8 @@ export function noteFaultyCall(
   // `isSame` ignores faults, and a call whose `when` or loop fails can look like one that works. So the faults are
   // compared too. The `code` of a fault is the text of the condition, loop or keyword that fails, if there is one.
   const isNewJinjaError = old?.fault === undefined && fault.kind === 'expression';
-  if (!isNewJinjaError && old?.fault?.code === fault.code && playbook.comparer.isSame(calls))
-    return;
+  const isSameFault = !isNewJinjaError && old?.fault?.code === fault.code;
+  if (isSameFault && playbook.comparer.isSame(calls)) return;
   // An idle handler is one that nothing notifies on this host.
   if (isIdleHandler(playbook, host, pair)) return;
   // If a side cannot read a file with variables that the call reads, the fault may only come from lacking them.
@@ -92,14 +93,14 @@ export function findOldStep(
   if (pair.old) return pair.old.call.step;
   if (!pair.new || !catalogs.old.hasHost(host)) return undefined;
   const { row } = pair.new;
-  const current = rows[row]?.new?.step;
+  const newStep = rows[row]?.new?.step;
   for (let index = row; index >= 0; index--) {
-    const { old, new: earlier } = itemAt(rows, index);
+    const { old, new: newStop } = itemAt(rows, index);
     // A `run` is one run of a play, so the search ends where the rows of the previous play begin.
-    if (earlier && earlier.step.run !== current?.run) break;
+    if (newStop && newStop.step.run !== newStep?.run) break;
     if (old === undefined || getsTo(old.step, host) === 'no') continue;
     const { kind, use } = old.step;
-    const startsSameRole = kind === 'role' && use?.role.name === current?.use?.role.name;
+    const startsSameRole = kind === 'role' && use?.role.name === newStep?.use?.role.name;
     if (index === row || kind === 'play' || startsSameRole) return old.step;
   }
   return undefined;

@@ -1,8 +1,10 @@
 /**
- * Explains a *lone* call, which a host makes on only one side. Its whole role or play may be added or removed, a loop
- * may have gained or lost an item, a `when` may be edited, or the other side cannot read the role or file that has it.
- * The review folds or words such calls by these answers. A call with a `gap` stands for a role or file that was not
- * read.
+ * Explains why a host makes a *call*, one use of a module, on only one side. Such a call is *lone*. Its whole role or
+ * play may be added or removed, a loop may have gained or lost an item, a `when` may be edited, or the other side
+ * cannot read the role or file that has it.
+ *
+ * If `loop: [a]` becomes `loop: [a, b]`, the call for `b` is lone. Its explanation lets the review show a new item, and
+ * not a new task.
  */
 import { getsTo, type Step, listChain } from '../../../analysis/traces/steps.js';
 import type { Gap } from '../../../analysis/playbooks/project-files.js';
@@ -17,12 +19,23 @@ import type { Stop } from '../../../analysis/catalog/stops.js';
 import { findEditedCondition } from './edited-conditions.js';
 import { isOnBothSides, listUnpaired, latestOf } from '../../inventory/pair-lists.js';
 
+/**
+ * - `isOfRole`: the host runs the whole role or play on only this side.
+ * - `isRepeat`: the whole play is added or removed, and the other side has the role in another play.
+ * - `fellow`: a call that the other side makes at the same task, for another item of its loop.
+ * - `hiddenBy`: the role or file that the other side could not read, and that may have the call.
+ * - `hasOtherEntry`: the call has the tag `never`, but both sides also get to its task through another use of its role.
+ * - `editedCondition`: the other side has the task under another `when`.
+ */
 type Explanation = Pick<
   Difference,
   'isOfRole' | 'isRepeat' | 'fellow' | 'hiddenBy' | 'hasOtherEntry' | 'editedCondition'
 >;
 
-/** `pairs` are the calls of the host that differ. The function explains nothing for a pair that has both calls. */
+/**
+ * Returns a function that explains a lone call of the host, and gives `{}` if both sides have the call. `pairs` are all
+ * calls of the host that differ.
+ */
 export function openLoneCalls(
   playbook: PlaybookComparison,
   host: string,
@@ -33,7 +46,7 @@ export function openLoneCalls(
     const isRoleOfHost = ({ step }: Stop): boolean =>
       step.kind === 'role' && catalog.hasHost(host) && getsTo(step, host) !== 'no';
     return {
-      /** What only this side could not read. */
+      /** What only this side could not read. A call with a `gap` is a placeholder for such a role or file. */
       gaps: lone.flatMap(({ gap }) => gap ?? []),
       /** The plays that the host runs only on this side. */
       plays: new Set(lone.flatMap(({ module, step }) => (module === 'play' ? step.run : []))),
@@ -68,12 +81,12 @@ export function openLoneCalls(
     // The call may only look lone because the other side could not read its role or file. A role that only the old side
     // lacks is no such excuse, since its tasks are shown as added.
     const hiddenBy = otherSide.gaps.find(
-      (gap) => (key === 'old' || gap.kind !== 'missing-role') && isInside(gap, step),
+      (gap) => (key === 'old' || gap.kind !== 'missing-role') && liesInUnread(gap, step),
     )?.name;
-    const isOfPlay = bySide[key].plays.has(step.run);
+    const isOfLonePlay = bySide[key].plays.has(step.run);
     return {
-      isOfRole: isOfPlay || (role !== undefined && !isRoleOnOtherSide),
-      isRepeat: isOfPlay && isRoleOnOtherSide,
+      isOfRole: isOfLonePlay || (role !== undefined && !isRoleOnOtherSide),
+      isRepeat: isOfLonePlay && isRoleOnOtherSide,
       fellow: fellows().get(step),
       hasOtherEntry: hasNeverTag(call) && bySide[key].repeatedTasks.has(step.node),
       editedCondition,
@@ -83,10 +96,11 @@ export function openLoneCalls(
 }
 
 /**
- * Whether a step lies in what the other side has not read. A gap of the kind `limit` means that the reading gave up,
- * and may hide anything. Any other names a role or a file, or has a span without text in the unread file.
+ * Whether a task lies in a role or file that the other side has not read. A gap of the kind `limit` means that the
+ * reading gave up, and may hide anything. Any other gap names a role or a file, or has a span without text in the
+ * unread file. `listChain` gives the task with the includes and roles around it.
  */
-function isInside({ kind, name, span: { source } }: Gap, step: Step): boolean {
+function liesInUnread({ kind, name, span: { source } }: Gap, step: Step): boolean {
   return (
     kind === 'limit' ||
     listChain(step).some(
@@ -98,7 +112,10 @@ function isInside({ kind, name, span: { source } }: Gap, step: Step): boolean {
   );
 }
 
-/** Maps each step to a *fellow*: a call that the other side makes at the same task, for another item of its loop. */
+/**
+ * Maps each task to a call that the other side makes there. The first one is taken, unless a pair brings its own
+ * `fellow`.
+ */
 function indexFellows(pairs: readonly CallPair[]): ReadonlyMap<Step, Call> {
   const fellows = new Map<Step, Call>();
   for (const pair of pairs)

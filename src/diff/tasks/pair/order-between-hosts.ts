@@ -1,12 +1,11 @@
 /**
- * Finds the moves that no single host sees, because they only change which host comes first:
+ * Finds the changes of order that no single host sees, because they only change which host comes first:
  *
  *     - {hosts: web, tasks: [command: start]}      # these two plays have swapped places
  *     - {hosts: db, tasks: [command: migrate]}
  *
- * A task *passes* another if they run in the opposite order on the new side. All tasks that pass the same task together
- * are one move. A *step* is a task or the start of a play, a *row* is its position in the two lined-up sides of the
- * playbook, and a *run* is one run of a play.
+ * Here `start` has *passed* `migrate`: the two now run in the opposite order. All tasks of a play that pass the same
+ * task are reported as one move. A play with `serial` whose hosts get into other batches is a move too.
  */
 import type { Call } from '../../../analysis/catalog/model.js';
 import { listCallsAt } from '../../../analysis/catalog/stops.js';
@@ -23,31 +22,33 @@ import type { SideKey } from '../../model/model.js';
 import { stepsOfRow } from '../reach/align-stops.js';
 import { splitBy } from '../../model/lists.js';
 
-/** A task that both sides have, or the start of such a play. */
+/** A *step* that both sides have: a task, or the start of a play. Its `run` is the run of the play that it is in. */
 interface PairedStep {
-  /** Its position in the playbook on each side. */
+  /** Its position on each side. The sides of the playbook are lined up in *rows*, as in a diff of texts. */
   readonly rows: Both<number>;
   readonly steps: Both<Step>;
-  /** The hosts that run it on both sides, each with its first call. */
+  /** The hosts that run it on both sides, each with its first *call* there, the module with evaluated arguments. */
   readonly callsByHost: () => ReadonlyMap<string, Both<Call>>;
 }
 
-/** `differences` are those of the single hosts in this playbook. */
+/** `differences` has what the comparison of each single host has found. The moves in it are not reported again. */
 export function listMovesBetweenHosts(
   playbook: PlaybookComparison,
   differences: readonly Difference[],
 ): readonly Difference[] {
   const { comparer, standIn } = playbook;
-  const items = listPairedSteps(playbook);
-  const plays = items.filter(({ steps }) => steps.new.kind === 'play');
-  const tasks = items.filter(({ steps }) => hasFixedPlace(steps.old) && hasFixedPlace(steps.new));
-  const shown = new Set(
+  const pairedSteps = listPairedSteps(playbook);
+  const plays = pairedSteps.filter(({ steps }) => steps.new.kind === 'play');
+  const tasks = pairedSteps.filter(
+    ({ steps }) => hasFixedPlace(steps.old) && hasFixedPlace(steps.new),
+  );
+  const alreadyReported = new Set(
     differences.flatMap(({ hasMoved, calls }) =>
       hasMoved === 'no' ? [] : (calls.new?.step ?? []),
     ),
   );
   const tasksByRun = groupedBy(tasks, ({ steps }) => steps.new.run);
-  const passings = groupedBy(findPassing(tasks, shown), ({ task }) => task.steps.new.run);
+  const passings = groupedBy(findPassing(tasks, alreadyReported), ({ task }) => task.steps.new.run);
   const moves = [
     ...plays.flatMap(compareBatches),
     ...[...passings].flatMap(([run, ofRun]) =>
@@ -64,6 +65,7 @@ export function listMovesBetweenHosts(
       calls,
       comparer,
       standIn,
+      // The empty set: no changed variable or file is behind a move.
       causes: 0n,
       hasMoved: mayStay ? 'may' : 'yes',
       move,
@@ -72,13 +74,14 @@ export function listMovesBetweenHosts(
 }
 
 /**
- * Whether a step is a task that acts on a host at a fixed place in the order. Handlers run only if they are notified,
- * and the files that a computed name of an include may give (`isChosen`) have no order of their own.
+ * Whether a step is a task that acts on a host at a fixed place in the order. Handlers run only if they are notified.
+ * The files that `include_tasks: "{{ os }}.yml"` may load are alternatives, and have no order among themselves.
  */
 function hasFixedPlace(step: Step): boolean {
   const { task, isHandler, scope } = step;
-  const isChosen = scope.hosts !== undefined || scope.conditions.some(({ isGuess }) => isGuess);
-  return isWork(step) && task?.action !== 'meta' && !isHandler && !isChosen;
+  const isInComputedInclude =
+    scope.hosts !== undefined || scope.conditions.some(({ isGuess }) => isGuess);
+  return isWork(step) && task?.action !== 'meta' && !isHandler && !isInComputedInclude;
 }
 
 /**
@@ -102,7 +105,7 @@ function listPairedSteps({
   // Only a pair whose two rows are both one-sided shows a task that has moved. Otherwise a host has only changed from
   // one play to another.
   const pairs = displaced.filter((pair) => !rows[pair.old.row]?.new && !rows[pair.new.row]?.old);
-  const elsewhere = splitBy(pairs, (pair) => `${pair.old.row} ${pair.new.row}`).map(
+  const inOtherRows = splitBy(pairs, (pair) => `${pair.old.row} ${pair.new.row}`).map(
     (group): PairedStep => {
       const calls = new Map<string, Both<Call>>();
       for (const pair of group) memo(calls, pair.host, () => mapBoth(pair, ({ call }) => call));
@@ -113,7 +116,7 @@ function listPairedSteps({
       };
     },
   );
-  return [...inPlace, ...elsewhere].sort(
+  return [...inPlace, ...inOtherRows].sort(
     (left, right) => left.rows.new - right.rows.new || left.rows.old - right.rows.old,
   );
 }
@@ -146,25 +149,29 @@ function haveSwapped({ rows: left }: PairedStep, { rows: right }: PairedStep): b
   return (left.old - right.old) * (left.new - right.new) < 0;
 }
 
-/** The fewest tasks that have to move to give the new order. `shown` has those whose move some host sees. */
-function findPassing(tasks: readonly PairedStep[], shown: ReadonlySet<Step>): readonly Passing[] {
+/** Finds the fewest tasks that have to move to give the new order, each with a task that it has passed. */
+function findPassing(
+  tasks: readonly PairedStep[],
+  alreadyReported: ReadonlySet<Step>,
+): readonly Passing[] {
   // The longest series of tasks that keeps its old order stays. The index only breaks ties between equal old rows.
   const staying = longestIncreasingSubsequence(
     tasks.map(({ rows }, index) => rows.old * tasks.length + index),
   );
   const moved = new Set<PairedStep>();
   return tasks.flatMap((task, index): Passing | [] => {
-    if (staying.has(index) || shown.has(task.steps.new) || task.callsByHost().size === 0) return [];
-    const isPassed = (other: PairedStep | undefined): other is PairedStep =>
+    if (staying.has(index) || alreadyReported.has(task.steps.new) || task.callsByHost().size === 0)
+      return [];
+    const isPassedOnOtherHosts = (other: PairedStep | undefined): other is PairedStep =>
       other !== undefined &&
       haveSwapped(task, other) &&
       !moved.has(other) &&
-      !shown.has(other.steps.new) &&
+      !alreadyReported.has(other.steps.new) &&
       other.callsByHost().size > 0 &&
       !listHosts(other).some((host) => task.callsByHost().has(host));
-    // Look outwards from the task for the nearest one that it has passed, and that shares no host with it.
+    // Look outwards from the task for the nearest one that it has passed. Neither task of a swap is reported twice.
     for (let distance = 1; distance < tasks.length; distance++) {
-      const passed = [tasks[index - distance], tasks[index + distance]].find(isPassed);
+      const passed = [tasks[index - distance], tasks[index + distance]].find(isPassedOnOtherHosts);
       if (passed === undefined) continue;
       moved.add(task);
       return { task, passed };
@@ -192,6 +199,7 @@ function toMove(
   tasksOfPlay: readonly PairedStep[],
 ): FoundMove {
   const [{ task, passed }] = group;
+  /** The calls that these hosts make at the start of the play around a task. */
   const indexPlayCalls = (
     { steps }: PairedStep,
     hosts: Iterable<string>,

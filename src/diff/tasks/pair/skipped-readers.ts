@@ -1,12 +1,12 @@
 /**
- * Follows a changed variable or file that changes no call into the tasks that every host skips. A release may be
- * nothing but a new `app_version`, for a task that runs only with `-e app_apply=true`:
+ * Shows what a changed variable or file would do in the tasks that every host skips. A release may be nothing but a new
+ * `app_version`, for a task that runs only with `-e app_apply=true`:
  *
  *     - command: "deploy {{ app_version }}"
  *       when: app_apply | default(false)
  *
- * If nothing in the project sets such a *switch*, the calls that the task would make are compared. A *cause* is a
- * changed variable or file.
+ * If nothing in the project sets such a *switch*, the task is evaluated on both sides as if it ran, and the resulting
+ * *calls* of its module are compared.
  */
 import { findGate } from '../../../analysis/catalog/assumed-undefined.js';
 import { mayRunTask } from '../../../analysis/catalog/stops.js';
@@ -27,42 +27,44 @@ import { callsOfPair } from './call-comparer.js';
 import { stepsOfRow } from '../reach/align-stops.js';
 import { namesOf, splitBy } from '../../model/lists.js';
 
-/** An unedited task that a cause reaches, at one place of a playbook. */
+/** An unedited task that reads a changed variable or file, at one place of a playbook. */
 interface Reader {
   readonly playbook: AlignedPlaybook;
   readonly steps: Both<Step>;
+  /** The changed variables and files that it reads, as a set of bits. */
   readonly causes: Causes;
 }
 
-/** Adds to the `differences` of `compared`. */
+/** Adds to the `differences` of `compared`. `origins` says which variable or file each bit of a `Causes` stands for. */
 export function compareSkippedReaders(compared: CatalogDiff, origins: Origins): void {
   const { catalogs, differences, work } = compared;
-  // Only the causes that the review does not show yet are followed. A difference with `suspects` only may be one, and
-  // does not count. `hiddenCauses` are those for which the review names an unreadable file.
-  const shown =
+  // Only the changed variables and files that the review does not show yet are followed. It shows `hiddenCauses` by
+  // naming a file that it cannot read. A difference with `suspects` is only possible, and so shows nothing.
+  const shownCauses =
     unionOf(compared.hiddenCauses.keys()) |
     unionOf(differences.map(({ causes, suspects }) => (suspects ? noCauses : causes)));
-  const shownNames = new Set(namesOf(origins.list(shown)));
-  const unshown = origins.select(
+  const shownNames = new Set(namesOf(origins.list(shownCauses)));
+  const unshownCauses = origins.select(
     ({ kind, name }) => (kind === 'variable' || kind === 'file') && !shownNames.has(name),
   );
-  const readers = compared.playbooks.flatMap((playbook) => listReaders(playbook, unshown));
-  const isRun = ({ steps, playbook }: Reader): boolean =>
+  const readers = compared.playbooks.flatMap((playbook) => listReaders(playbook, unshownCauses));
+  const isRunByAnyHost = ({ steps, playbook }: Reader): boolean =>
     playbook.hosts.some(
       (host) =>
         mayRunTask(catalogs.new, steps.new, host) || mayRunTask(catalogs.old, steps.old, host),
     );
-  const isSpent = work.startStage();
+  const isWorkSpent = work.startStage();
   for (const ofTask of splitBy(readers, ({ steps }) => steps.new.node)) {
     // Once the limit on the work is spent, the hosts are only noted as left out. Until then, a task that some host runs
     // is passed over, since it was compared already.
-    const isLeftOut = isSpent();
-    if (!isLeftOut && ofTask.some(isRun)) continue;
+    const isLeftOut = isWorkSpent();
+    if (!isLeftOut && ofTask.some(isRunByAnyHost)) continue;
     for (const reader of ofTask) {
       const { steps, causes, playbook } = reader;
       const hosts = playbook.hosts
+        // The change must concern the host. `otherHost` is made up, and stands for those that the inventory lacks.
         .filter((host) => host !== otherHost && commonOf(causes, origins.ofHost(host)) !== noCauses)
-        // The host must get to the *gate*: the `when` of the task, or that of an include around it.
+        // The host must get as far as the `when` of the task, or that of an include around it.
         .filter(
           (host) => isLeftOut || sideKeys.every((key) => findGate(catalogs[key], steps[key], host)),
         );
@@ -74,6 +76,7 @@ export function compareSkippedReaders(compared: CatalogDiff, origins: Origins): 
   }
 }
 
+/** The tasks that read one of the `wanted` causes. Each row of a playbook has the old and the new side of a task. */
 function listReaders(playbook: AlignedPlaybook, wanted: Causes): readonly Reader[] {
   return playbook.rows.flatMap((row, index) => {
     const causes = commonOf(playbook.byRow[index] ?? noCauses, wanted);
@@ -106,6 +109,7 @@ function compareIfSwitchedOn(
       causes,
       standIn,
       switches,
+      // If a loop loses an item, the call for another item shows that the task itself remains.
       fellow: calls.new ? undefined : placed.new[0]?.call,
       hasMoved: 'no',
     }));

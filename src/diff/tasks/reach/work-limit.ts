@@ -1,10 +1,11 @@
 /**
  * Limits the time that `diff` spends on tasks. Work is counted in *units*, and not in seconds, so the same change
- * always gives the same review. One unit is one simple call of a module on one host.
+ * always gives the same review. One unit is one simple *call* of a module on one host: a task with 3 items and other
+ * arguments on each of 100 hosts costs about 300.
  *
  * Past the limit, only the tasks next to an edit are still compared. Each later *stage* of the review, such as the
- * search for the other tasks that write a changed file, then has a small reserve. A *gate* is a review with
- * `--fail-on`, and goes on much longer.
+ * search for the other tasks that write a changed file, then has a small reserve. A review with `--fail-on`, a *gate*,
+ * goes on much longer.
  */
 import type { Catalog } from '../../../analysis/catalog/catalog.js';
 import type { Call } from '../../../analysis/catalog/model.js';
@@ -13,10 +14,11 @@ import { effortOf } from '../../../analysis/host-files/effort.js';
 import { unite } from '../../model/lists.js';
 
 /**
+ * Which limit has cut a comparison short.
  * - `calls`: the limit on the work for all hosts.
  * - `guests`: the limit on the work for *guests*. If the hosts are not known, these are the made-up hosts for the
  *   groups and hosts that no play names.
- * - `shown`: a gate has passed the limit on calls, and keeps only the differences that may stop it.
+ * - `shown`: a gate has passed the limit on calls, and keeps only the differences that may make it fail.
  * - `gate`: a gate gives up.
  */
 export type WorkLimit = 'calls' | 'guests' | 'shown' | 'gate';
@@ -39,8 +41,8 @@ const shareOfInventory = 1 / 10;
 const shareOfReserve = 1 / 4;
 
 /**
- * The part of the limit for finding out whether equal calls may differ in a part that was not evaluated. It is small,
- * since the entry for the exceeded limit also says only that tasks may change.
+ * The part of the limit for `searchDoubts`. It is small, because little is lost without those searches: the review then
+ * says that the limit was exceeded, and that tasks may change.
  */
 const shareOfDoubts = 1 / 6;
 
@@ -62,18 +64,24 @@ export function startReviewWork(isAsked: boolean): ReviewWork {
  */
 const perUnit = {
   expressions: 10,
+  /** Values that the arguments, conditions and templates of tasks read. */
   reads: 14,
+  /** Values that are read to follow the plays, as for the name of an included file. */
   readsOfPlays: 7,
+  /** Pieces of text in a rendered file. */
   segments: 400,
+  /** Calls that an earlier host has made too, and skipped tasks. */
   sharedCalls: 200,
+  /** Tasks and other places of a playbook that are lined up with those of the other side. */
   stops: 5,
+  /** Values that only a run knows, and whose inputs are worked out. */
   traces: 1.25,
 };
 
 export interface WorkCounter extends Pick<ReviewWork, 'limit'> {
   /** A call that an earlier host has made too counts far less. */
   readonly count: (call: Call, host: string) => void;
-  /** Counts a step at which a host makes no call. */
+  /** Counts a task at which a host makes no call. */
   readonly countSkip: () => void;
   /** Counts the tasks and other places of a playbook that were traced and lined up, whichever hosts get there. */
   readonly countStops: (count: number) => void;
@@ -88,26 +96,30 @@ export interface WorkCounter extends Pick<ReviewWork, 'limit'> {
    * reserve.
    */
   readonly startStage: () => () => boolean;
-  /** Runs a search for the doubts about equal calls. Undefined if such searches have spent their share. */
+  /**
+   * Runs a search for whether calls that look equal may differ in a part that was not evaluated. Undefined if such
+   * searches have spent their share.
+   */
   readonly searchDoubts: <T>(search: () => T) => T | undefined;
 }
 
 /**
- * The work includes all that is evaluated for these catalogs from now on, also for tasks that are skipped, and for the
- * conditions, loops and names of files that the interpreter of plays needs.
+ * Starts counting for one inventory. `catalogs` evaluate the tasks of its sides. The work includes all that they
+ * evaluate from now on, also for skipped tasks, and for the conditions, loops and file names that are needed to follow
+ * the plays.
  */
 export function createWorkCounter(catalogs: readonly Catalog[], ofReview: ReviewWork): WorkCounter {
   const max = maxCalls[ofReview.limit];
   // What the earlier inventories of the review have left over.
-  const left = ofReview.spent.reduce((rest, spent) => rest - spent(), max);
-  const limit = Math.max(left, max * shareOfInventory);
+  const leftOver = ofReview.spent.reduce((rest, spent) => rest - spent(), max);
+  const limit = Math.max(leftOver, max * shareOfInventory);
   const reserve = limit * shareOfReserve;
   const counted = new WeakSet<Call>();
-  const weighEfforts = openEfforts(catalogs);
-  const effortAtStart = weighEfforts();
+  const countEvaluations = createEvaluationCounter(catalogs);
+  const evaluationsAtStart = countEvaluations();
   // The units so far. `guests` and `doubts` are parts of the total, which have limits of their own.
   const work = { calls: 0, guests: 0, doubts: 0 };
-  const total = (): number => work.calls + weighEfforts() - effortAtStart;
+  const total = (): number => work.calls + countEvaluations() - evaluationsAtStart;
   ofReview.spent.push(total);
   return {
     limit: ofReview.limit,
@@ -115,12 +127,12 @@ export function createWorkCounter(catalogs: readonly Catalog[], ofReview: Review
       work.calls += 1 / perUnit.sharedCalls;
       if (counted.has(call)) return;
       counted.add(call);
-      const size = call.files.reduce(
+      const segmentCount = call.files.reduce(
         (sum, { content }) => sum + ('segments' in content ? content.segments.length : 0),
         0,
       );
       // A source that only a run knows may have a thousand candidates, and each is a file.
-      const cost = Math.max(1, call.files.length) + size / perUnit.segments;
+      const cost = Math.max(1, call.files.length) + segmentCount / perUnit.segments;
       work.calls += cost;
       if (isGuest(call.step, host)) work.guests += cost;
     },
@@ -153,7 +165,7 @@ export function createWorkCounter(catalogs: readonly Catalog[], ofReview: Review
 /**
  * Returns a function that gives, in units, the expressions and variables that were evaluated for the catalogs so far.
  */
-function openEfforts(catalogs: readonly Catalog[]): () => number {
+function createEvaluationCounter(catalogs: readonly Catalog[]): () => number {
   const efforts = unite(catalogs, ({ plays }) => effortOf(plays.project));
   const runners = unite(catalogs, ({ interpreter }) => interpreter.templates);
   return () =>
