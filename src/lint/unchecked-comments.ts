@@ -1,6 +1,8 @@
 /**
- * Decides which ignore comments must not be reported as unused, although they have silenced nothing in this run of `lint`.
- * Another run may need them: one that reads more of the project, or one for another inventory that shares the file.
+ * Decides which ignore comments must not be reported as unused, although they have silenced nothing in this run of
+ * `lint`. Another run may need them: one that reads more of the project, or one for another inventory that shares the
+ * file. For example, a comment in a role may silence a finding that only the inventory `prod` causes, while this run
+ * checks `staging`.
  */
 import { join } from 'node:path';
 import { once } from '../base/data/memo.js';
@@ -13,22 +15,25 @@ import { recordOf } from './records/all-records.js';
 import type { Need } from './records/record.js';
 import type { LintInputs } from './rule.js';
 
-/** Returns a function that takes a code in an ignore comment, and says whether another run may report that code there. */
+/**
+ * Returns a function that takes a code in an ignore comment, and says whether another run may report that code there.
+ */
 export function createElsewhereTest(inputs: LintInputs): (word: Span) => boolean {
+  // `typed` is the typed inventory, and `files` are the files in Ansible's own formats. A run may lack either.
   const { typed, files } = inputs;
-  const isShared = typed && createSharedTest(typed);
+  const isInSharedInventoryFile = typed && createSharedTest(typed);
   const taskSources = once(() => new Set(files && listTaskSources(files.project)));
   return (word) => {
     const code = findCode(textAt(word));
     if (code !== undefined && !canFindAll(inputs, code)) return true;
-    // A comment in a playbook or role may be needed by any other inventory of the project. Every inventory has the group
-    // `all`, so asking `findInOthers` for that group finds any other one that reads the folder.
+    // A comment in a playbook or role may be needed by any other inventory of the project. `findInOthers` finds another
+    // inventory that reads a folder and has a group. Every inventory has `all`, so here it finds any.
     if (files !== undefined && taskSources().has(word.source))
       return files.use.findInOthers(join(files.project.root, 'group_vars'), 'all') !== undefined;
     // The comment is in a `group_vars` or `host_vars` folder, or else in the inventory itself.
     const folder = files?.folders.find(({ path }) => isWithin(path, word.source.path));
     return folder === undefined
-      ? isShared?.(word) === true
+      ? isInSharedInventoryFile?.(word) === true
       : files?.use.findInOthers(folder.path, 'all') !== undefined;
   };
 }
@@ -46,12 +51,13 @@ function createSharedTest({
 /** Whether this run has all the inputs that it takes to find every finding of a code. */
 function canFindAll(inputs: LintInputs, code: Code): boolean {
   const { rules, needs } = recordOf(code);
-  // Whether only rules that read Ansible's own files can report it.
+  // Whether only rules that read Ansible's own files can report the code.
   const needsFiles =
     rules.length > 0 && rules.every((rule) => rule.needs.some((input) => input !== 'typed'));
   return (!needsFiles || has(inputs, 'files')) && needs.every((need) => has(inputs, need));
 }
 
+/** Whether this run has read what a code needs. */
 function has({ files, hosts, playbooks }: LintInputs, need: Need): boolean {
   switch (need) {
     case 'files':
@@ -63,6 +69,7 @@ function has({ files, hosts, playbooks }: LintInputs, need: Need): boolean {
       );
     case 'all hosts':
       return hosts !== undefined && hosts.unread === undefined;
+    // A command other than `lint` reports the code too.
     case 'another command':
       return false;
   }

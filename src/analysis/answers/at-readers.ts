@@ -1,10 +1,14 @@
 /**
- * The question `readers` of `explain`: what a variable is at each task that reads it, in the plays that can apply to a
- * host. The result is a list of *looks*, each of which is what the host sees at one step. A step is a task, or the start
- * of a play or role, which stands for all its tasks.
+ * Answers for `explain` what a variable is at each task that reads it, in the plays that can apply to a host:
  *
- * A look has the certain value, split into *leaves* (its single values, each with the places that win it), and in
- * `uncertainty` the values that a run may put in its place.
+ *     tasks:
+ *       - debug: {var: port}      # 80, from the inventory
+ *       - set_fact: {port: 81}
+ *       - debug: {var: port}      # 81, from the task above
+ *
+ * Each result is a `Look`: what the host sees at one *step*. A step is a task, or the start of a play or role, which
+ * stands for all its tasks. A look has the certain value in `origin`, and in `uncertainty` the values that a run may
+ * put in its place.
  */
 import { itemAt, pushAll } from '../../base/data/arrays.js';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -25,21 +29,25 @@ export function isReadByAnsible(name: string): boolean {
   return name.startsWith('ansible_');
 }
 
-/** A play without a reader gives a look at its start. That counts as used only if the user has named the playbook. */
+/**
+ * The looks of all plays. A play in which nothing reads the variable gives one look at its start. That look has
+ * `isUsed: false`, unless the user has named the playbook or Ansible itself reads the variable.
+ */
 export function lookAtReaders(looker: Looker, host: ResolvedHost): readonly Look[] {
   const { name, plays } = looker;
   const hostName = host.host.name;
   const lookAt = oncePerObject((step: Step) => itemAt(looker.lookAt(step, [host]), 0));
   const showsStart = plays.project.isNamed || isReadByAnsible(name);
   return plays.listStarts(hostName).flatMap((start) => {
-    // Without a direct reader, those of a variable that is made from this one count. That search is needless if the start
-    // is shown.
+    // If nothing reads `port` directly, the readers of an alias such as `url: "host:{{ port }}"` count. The second
+    // argument gives the variables among which aliases are searched, which is needless if the start is shown anyway.
     const { readers, through } = findThroughAliases(
       name,
       () => (showsStart ? [] : itemAt(looker.view(start, [host]), 0).layers),
-      (read) => [
-        ...findReaders(start.run, hostName, read),
-        ...(read === name ? findMissingReaders(start.run, hostName, read) : []),
+      (readName) => [
+        ...findReaders(start.run, hostName, readName),
+        // A role that is not installed is assumed to read the variables that it is given.
+        ...(readName === name ? findMissingReaders(start.run, hostName, readName) : []),
       ],
     );
     return readers.length > 0 || showsStart
@@ -63,40 +71,47 @@ function lookInPlay(
   { readers, through, showsStart }: PlayReaders,
 ): readonly Look[] {
   const readingSteps = readers.flatMap((reader) =>
-    expand(lookAt(reader.step), reader.step).map((step) => ({ ...reader, step })),
+    splitIntoTasks(lookAt(reader.step), reader.step).map((step) => ({ ...reader, step })),
   );
-  const seenValues = readingSteps.map(({ step }) => lookAt(step).origin.leaves);
-  const seenPlaces = new Set(
-    seenValues.flat().flatMap(({ winners }) => winners.map(({ span }) => keyOfSpan(span))),
+  // `leaves` are the single values inside the variable, each with the places that win it.
+  const valuesOfReaders = readingSteps.map(({ step }) => lookAt(step).origin.leaves);
+  const placesWinningAtReaders = new Set(
+    valuesOfReaders.flat().flatMap(({ winners }) => winners.map(({ span }) => keyOfSpan(span))),
   );
-  // Whether no reader certainly sees a possible value, or any key of it.
+  // Whether neither a possible value nor any of its keys is the certain value at some reader.
   const isUnseen = ({ span, value }: PossibleValue): boolean =>
     ![span, ...entriesOf(value).map((entry) => entry.value)].some((place) =>
-      seenPlaces.has(keyOfSpan(place)),
+      placesWinningAtReaders.has(keyOfSpan(place)),
     );
-  // The start of a play or role need not call a value possible that one of its readers certainly sees.
-  const lookBriefly = (step: Step): Look =>
+  // The start of a play or role does not list a value as possible if the look of a reader shows it as certain.
+  const lookWithoutRepeats = (step: Step): Look =>
     step.task ? lookAt(step) : keepPossible(lookAt(step), isUnseen);
 
   const atStart = lookAt(start);
   const looks: Look[] = [];
   // If a reader sees the value that the play starts with, the play as a whole is named as a place of that value.
-  if (seenValues.map(keyOfLeaves).includes(keyOfLeaves(atStart.origin.leaves)))
+  if (valuesOfReaders.map(keyOfLeaves).includes(keyOfLeaves(atStart.origin.leaves)))
     looks.push(keepPossible(atStart, () => false));
-  // With `showsStart`, the start is shown as `get` answers for it: if no reader outside roles shows that already, or if
-  // it has possible values, of which `get` warns.
+  // With `showsStart`, the start is shown with the answer that `get` gives. A reader outside roles shows the same, so
+  // the start is then needed only if it has possible values, of which `get` warns.
   const isReadOutsideRoles = readingSteps.some(
     ({ step }) => step.use === undefined && !step.isLoading,
   );
   if (showsStart && (!isReadOutsideRoles || atStart.uncertainty.values.length > 0))
-    pushAll(looks, expand(atStart, start).map(lookBriefly));
+    pushAll(looks, splitIntoTasks(atStart, start).map(lookWithoutRepeats));
   for (const { step, spans, isAssumed } of readingSteps)
-    looks.push({ ...lookBriefly(step), reads: toReads(spans, through, isAssumed) });
+    looks.push({ ...lookWithoutRepeats(step), reads: toReads(spans, through, isAssumed) });
   return looks;
 }
 
-/** The start of a play or role stands for many tasks. If these may see different values, it is replaced by them. */
-function expand({ host: { host }, uncertainty: { values } }: Look, step: Step): readonly Step[] {
+/**
+ * The start of a play or role stands for many tasks. If these may see different values, this gives the tasks: for a
+ * play those outside its roles, and for a role its own. Any other step stays as it is.
+ */
+function splitIntoTasks(
+  { host: { host }, uncertainty: { values } }: Look,
+  step: Step,
+): readonly Step[] {
   if (step.task || step.isLoading || values.length === 0) return [step];
   const role = step.use?.role.path;
   if (role === undefined)

@@ -1,6 +1,7 @@
 /**
- * A *look* is what one host sees of a variable, in the inventory or at one step of a play: where the value comes from, and
- * what a run may put in its place. The questions in this folder choose where to look, and `toAnswers` joins equal looks
+ * Finds what a host sees of one variable, in the inventory or at one *step* of a play, which is a task or the start of
+ * a play or role. The result is a `Look`, such as "at this task, `port` of web1 is 80 from `group_vars/web.yml`, and a
+ * `set_fact` may make it 81". The other files of this folder choose where to look, and `toAnswers` joins equal looks
  * into answers.
  */
 import { memo, oncePerObject } from '../../base/data/memo.js';
@@ -16,14 +17,17 @@ import { createOriginFinder, type Keys } from './origins.js';
 import type { Span } from '../../base/source/source.js';
 import { firstOfEach } from '../../base/data/distinct.js';
 
-/** Hosts that see the same share the objects in their looks. */
+/** The looks of hosts that see the same have the same objects as `place`, `origin` and `uncertainty`. */
 export interface Look {
   readonly host: ResolvedHost;
   /** Undefined if the host has the values of the inventory. */
   readonly step: Step | undefined;
   readonly place: PlayPlace | undefined;
+  /** The certain value, with the places that win and lose it. */
   readonly origin: Origin;
+  /** The values that a run may put in its place, and the unread files that may set the variable. */
   readonly uncertainty: Uncertainty;
+  /** Where the step reads the variable. */
   readonly reads?: readonly Pick<Read, 'span' | 'through' | 'isAssumed' | 'mayMeanOtherHost'>[];
   /** True if the step reads the host through `hostvars`, and may run on another. */
   readonly isInHostvars?: boolean;
@@ -38,22 +42,25 @@ export interface Looker extends VariableViewer {
 
 export const certain: Uncertainty = { values: [], gaps: [] };
 
-/** `shown` has the hosts with their variables files. */
+/** One look for each host outside any play. The hosts of `shown` must have their `group_vars` and `host_vars`. */
 export function lookInInventory(shown: ResolvedInventory, keys: Keys): readonly Look[] {
   const findOrigin = createOriginFinder(keys);
-  const around = { playLayers: [], warnings: [] };
+  const withoutPlay = { playLayers: [], warnings: [] };
   return shown.hosts.map((host) => ({
     host,
     step: undefined,
     place: undefined,
-    origin: findOrigin(layersOf(host, shown.inventory), around),
+    origin: findOrigin(layersOf(host, shown.inventory), withoutPlay),
     uncertainty: certain,
   }));
 }
 
-/** `keys` are the variable and the path in it. `adapt` changes the plays after they were narrowed to that variable. */
-export function openLooker(whole: Plays, keys: Keys, adapt?: (plays: Plays) => Plays): Looker {
-  const viewer = viewVariable(whole, keys[0], adapt);
+/**
+ * Prepares the looks at one variable in the plays. `keys` are its name and the path in it. The plays are narrowed to
+ * the files that can set it, and `adapt` may then change them.
+ */
+export function openLooker(allPlays: Plays, keys: Keys, adapt?: (plays: Plays) => Plays): Looker {
+  const viewer = viewVariable(allPlays, keys[0], adapt);
   const { plays } = viewer;
   const originsIn = oncePerObject((_folder: object) => createOriginFinder(keys));
   const uncertainties = oncePerObject((_step: Step) =>
@@ -79,6 +86,7 @@ export function createPlaceFinder(plays: Plays): (step: Step, host: string) => P
   const placesAt = oncePerObject((_step: Step) => new Map<string, PlayPlace>());
   return (step, host) => {
     const { play, use, run, isLoading } = step;
+    // `isCertain` is about this run of the play, and `isAlwaysRun` about all playbooks that have the play.
     const isCertain = run.appliesTo(host) === 'yes';
     const isAlwaysRun = plays.appliesTo(play, host) === 'yes';
     return memo(placesAt(step), `${isCertain} ${isAlwaysRun}`, () => ({
@@ -93,7 +101,10 @@ export function createPlaceFinder(plays: Plays): (step: Step, host: string) => P
   };
 }
 
-/** The first of the reads in each file. */
+/**
+ * The first of the reads in each file. `through` is set if they read another variable, whose template reads this one.
+ * `isAssumed` marks a role that is not installed, and is only given the variable.
+ */
 export function toReads(
   spans: readonly Span[],
   through: string | undefined,

@@ -1,6 +1,6 @@
 /**
- * For `explain`: what a variable of one host is at the tasks that read it through `hostvars`, such as `hostvars.db1.port`
- * in a play for `web`. There it has the value without the variables of plays and roles.
+ * For `explain`: what a variable of one host is at the tasks that read it through `hostvars`, such as
+ * `hostvars.db1.port` in a play for `web`. There it has the value without the variables of plays and roles.
  */
 import { itemAt } from '../../base/data/arrays.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
@@ -12,12 +12,14 @@ import { createPlaceFinder, openLooker, type Look } from './look.js';
 import type { Keys } from './origins.js';
 
 /**
- * Returns one `Look` for each such read. A *look* is what a host has at one step of a play: the value, and where it comes
- * from. `keys` are the name of the variable and the path in it.
+ * Returns one `Look` for each such read: the value that the task gets, and where that value comes from. `keys` are the
+ * name of the variable and the path in it.
  */
 export function lookThroughHostvars(plays: Plays, keys: Keys, host: ResolvedHost): readonly Look[] {
   const name = plays.nameInAnsible(keys[0]);
+  // Ansible sets names such as `inventory_hostname` itself.
   if (isOwnName(name)) return [];
+  // `lookAt` gives the value of a host at a task (`step`), here from only the variables that `hostvars` has.
   const { lookAt } = openLooker(plays, keys, (narrowed) =>
     withLayers(narrowed, (step, hostName) => listHostvarsLayers(step, hostName, [name])),
   );

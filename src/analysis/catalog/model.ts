@@ -1,7 +1,12 @@
 /**
- * The types of the catalog, which says what each step of a play does on a host. An entry is a `Call` of a module, a
- * task that is `Skipped`, or something `Unknown` that could not be read. Entries still hold secrets, so each caller
- * must hide them.
+ * The types of the catalog, which lists what the tasks of a play do on one host, without running them:
+ *
+ *     - apt: {name: "{{ item }}"}          # two entries of the kind `Call`, one for each item
+ *       loop: [git, curl]
+ *     - {reboot: {}, when: false}          # `Skipped`
+ *     - include_role: {name: missing}      # `Unknown`, since the role cannot be read
+ *
+ * Entries still hold secrets, so each caller must hide them.
  */
 import type { Span } from '../../base/source/source.js';
 import type { Gap } from '../playbooks/project-files.js';
@@ -12,6 +17,7 @@ import type { Fault } from './faults/model.js';
 export type Entry = Call | Skipped | Unknown;
 
 interface Placed {
+  /** The place in the run of the play: a task, or the start of a play, role or file. */
   readonly step: Step;
   /** The task, or what names the thing that could not be read. */
   readonly span: Span;
@@ -31,32 +37,38 @@ export interface Call extends Named {
   readonly kind: 'call';
   /** With `module_defaults`. A free form has the key `_raw_params`. */
   readonly args: ReadonlyMap<string, Argument>;
-  /** Also the inherited ones, and the variables that Ansible itself reads. */
+  /** Keywords such as `become`, including the inherited ones, and the variables that Ansible itself reads. */
   readonly keywords: ReadonlyMap<string, Argument>;
-  /** What only a run decides about whether it happens. */
+  /** The conditions of the call that only a run decides. */
   readonly conditions: readonly OpenCondition[];
   readonly notifies: readonly string[];
   /** What `template`, `copy` or a config writes. */
   readonly files: readonly FileWrite[];
-  /** What it depends on beside its arguments, keywords, conditions and files, such as the script that it runs. */
+  /** What the call depends on beside its arguments, keywords, conditions and files, such as the script that it runs. */
   readonly inputs: Inputs;
-  /** In a comparison: the item of its loop, if that is a text or an integer. */
+  /** Set only when two revisions are compared: the item of the loop, if that is a text or an integer. */
   readonly item?: Argument | undefined;
-  /** In a comparison: the single conditions of `that` in `assert`, and of keywords such as `failed_when`. */
+  /**
+   * Set only when two revisions are compared: each condition in `that` of `assert`, and in keywords such as
+   * `failed_when`.
+   */
   readonly checks?: ReadonlyMap<string, readonly Check[]>;
   /** The real paths of the files that it has read. */
   readonly used: ReadonlySet<string>;
   /** The names that its task has read, and that nothing visible sets. */
   readonly unset?: ReadonlySet<string>;
-  /** Set if it stands for something that could not be read. Its arguments are then the parameters of that. */
+  /**
+   * Set if the call stands for a role or file that could not be read. `args` are then the parameters of that role or
+   * file.
+   */
   readonly gap?: Gap;
   /** Set if it fails, or may. */
   readonly fault?: Fault | undefined;
   /** Set if one of its conditions gives no boolean. */
   readonly refusal?: RefusedCondition | undefined;
   /**
-   * True if the task would be skipped or has no item, and the call only stands for a fault that comes before that. It
-   * has no arguments.
+   * True if the task would be skipped or has no item, but Ansible may fail on it before that. The call then only
+   * carries this fault, and has no arguments.
    */
   readonly isIdle?: boolean;
   /** Sentences about why a run may have other arguments. */
@@ -70,7 +82,7 @@ export function isCall(entry: Entry): entry is Call {
 /** A condition that ansible-core 2.19 and later refuse. */
 export interface RefusedCondition {
   readonly written: string;
-  /** What it gives, such as `a list`. */
+  /** What the condition gives in place of a boolean, such as `a list`. */
   readonly type: string;
   /** False if the installed version is not known. */
   readonly isCertain: boolean;
@@ -101,7 +113,9 @@ export type SkipReason =
       readonly values: ReadonlyMap<string, Argument | undefined>;
     };
 
-/** Something that could not be read. It may run any task, and read anything. */
+/**
+ * A playbook, role or file that could not be read; `gap` says which and why. It may run any task, and read anything.
+ */
 export interface Unknown extends Omit<Placed, 'step'> {
   readonly kind: 'unknown';
   /** Undefined for a playbook. */

@@ -3,7 +3,10 @@
  * errors has names too. It may find too many, but never too few.
  *
  *     src: keys/{{ user }}.pub    the path `keys/*.pub`, looked for in `files/` and `templates/`
- *     motd_file: motd.txt         a *mere word*, which a variable may pass on to a task
+ *     motd_file: motd.txt         a *mere word*: no task names it, but a variable may pass it on to one
+ *
+ * Before the scan, each Jinja tag is *masked*: it is replaced with one character, so that a path with a template stays
+ * one word. `listNamesInYaml` and `listNamesInTemplate` are the entry points.
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';
@@ -46,7 +49,8 @@ const foldersByKey: ReadonlyMap<string, readonly string[]> = new Map([
 export const listNamesInYaml = oncePerObject(({ text }: Source): readonly FileName[] => {
   let end = 0;
   return text.split(/^(?=-\s)/m).flatMap((part) => {
-    const range = { start: end, end: (end += part.length) };
+    const range = { start: end, end: end + part.length };
+    end = range.end;
     const names = listInYaml(part.replaceAll(/^[ \t]*#.*/gm, ''));
     // An item with an anchor gets no range, since an alias can repeat its text in another item.
     return /\s&[\w-]/.test(part)
@@ -77,12 +81,14 @@ function listInYaml(code: string): readonly FileName[] {
     const column = line.search(/[^\s-]/);
     if (column < 0) continue;
     if (block !== undefined && column <= block.column) block = undefined;
+    // The last key of this line so far, and the subfolders for the words after it.
     let key = '';
     let folders = block?.folders;
     // `matchAll` would copy the pattern for each line.
     for (let match; (match = wordOrKey.exec(line)) !== null;) {
       const { 1: word = '', 2: endOfKey, index } = match;
       if (endOfKey !== undefined) {
+        // `ansible.builtin.script` counts as `script`.
         key = word.slice(word.lastIndexOf('.') + 1);
         folders = findFolders(key, includeFolders) ?? block?.folders;
         if (folders && opensBlock(key, line.slice(index + word.length, index + maxLine)))
@@ -97,13 +103,16 @@ function listInYaml(code: string): readonly FileName[] {
   return [...names, ...[...mereWords, ...phrases].map((path) => ({ path, folders: undefined }))];
 }
 
-/** Replaces each Jinja tag with one character. The strings in it that have a dot or a slash are added to `mereWords`. */
+/**
+ * Replaces each Jinja tag with one character. The strings in it that have a dot or a slash are added to `mereWords`.
+ */
 function maskExpressions(code: string, mereWords: Set<string>): string {
   const hasLoop = /\b(?:loop|with_\w+):/.test(code);
-  // If no loop takes its items from a template, they are all written in the text, and `{{ item }}` adds no name.
+  // The pattern matches a loop over a template, such as `loop: "{{ users }}"`. Without one, all items are written in
+  // the text and are scanned there, so `{{ item }}` adds no name.
   const hasOnlyWrittenLoops =
     hasLoop && !/\b(?:loop|with_\w+):\s*(?:- *)?["'>|+-]*\s*\{\{/.test(code);
-  return code.replaceAll(expression, (tag) => {
+  return code.replaceAll(jinjaTag, (tag) => {
     for (const [, word = ''] of tag.matchAll(/["']([\w@+-]*[./][\w@+./-]+)["']/g))
       mereWords.add(word);
     return /^\{\{ *item[\w.]* *\}\}$/.test(tag) && hasOnlyWrittenLoops ? loopItem : mask(tag);
@@ -125,9 +134,10 @@ export const listNamesInTemplate = oncePerObject(({ text }: Source): readonly Fi
   ),
 ]);
 
-/** A message that runs over several lines may mention a file, but does not read it. */
+/** Matches `msg: |` or `msg: >` with its indented lines. A message may mention a file, but does not read it. */
 const longMessage = /^( +)\w*msg: *[>|].*(?:\r?\n(?:\1 .*| *$))*/gm;
-const expression = /\{\{[^]{0,1000}?\}\}|\{%[^]{0,1000}?%\}/g;
+/** Matches a Jinja tag: `{{ … }}` or `{% … %}`. */
+const jinjaTag = /\{\{[^]{0,1000}?\}\}|\{%[^]{0,1000}?%\}/g;
 /** Stands for the item of a loop whose items are written down, and are therefore words of the file. */
 const loopItem = '\x02';
 const anyWildcard = new RegExp(`[*?${loopItem}]`, 'g');
@@ -187,6 +197,7 @@ function mayBeLocal(key: string, word: string, line: string): boolean {
   return /: *\S+\s*(?:$|[,}])|=/.test(line);
 }
 
+/** Whether the value of a key such as `config_dir` may name a folder. */
 function isFolderKey(key: string): boolean {
   return /(?:dir|directory|folder|path|root|src|source)s?$/.test(key);
 }
@@ -212,7 +223,7 @@ function unquote(literal: string): string {
   return toPath(
     literal
       .slice(1, -1)
-      .replaceAll(expression, mask)
+      .replaceAll(jinjaTag, mask)
       .replaceAll(/%[sd]|\{\d*\}/g, '*'),
   );
 }
@@ -222,10 +233,10 @@ function unquote(literal: string): string {
  * The strings in nested calls are listed on their own.
  */
 function listArguments(code: string): readonly string[] {
-  // The last item of `paths` is the argument that is being spelled. `isFilter` is true from a `|` to the end of its
-  // filter.
+  // The last item of `paths` is the argument that is being spelled. A comma, a colon, `if`, `else` or `name=` starts
+  // the next one. `depth` counts the open parentheses, and `isFilter` is true from a `|` to the end of its filter.
   const paths = [''];
-  const inner: string[] = [];
+  const nestedStrings: string[] = [];
   let depth = 0;
   let isFilter = false;
   // A token is a string, the `name=` of an argument, a name, or a sign.
@@ -236,15 +247,16 @@ function listArguments(code: string): readonly string[] {
     const text = isText ? unquote(token) : mask(token);
     // The result of a nested call is a wildcard in the argument, while a filter adds nothing to it.
     if (depth > 0 || token === ')') {
-      if (isText) inner.push(text);
+      if (isText) nestedStrings.push(text);
       if (token === '(' && !isFilter) paths.push(`${paths.pop() ?? ''}${wildcard}`);
     } else if (/^(?:[,:]|if|else|\w+ *=)$/.test(token)) paths.push('');
     else if (isText || (/^\w/.test(token) && !isFilter)) paths.push(`${paths.pop() ?? ''}${text}`);
     if (depth === 0) isFilter = token === '|' || (isFilter && /^\w/.test(token));
   }
-  return [...paths, ...inner].filter((path) => path !== '');
+  return [...paths, ...nestedStrings].filter((path) => path !== '');
 }
 
+/** The subfolders in which Ansible looks for the value of a key. Undefined if the key names no file. */
 function findFolders(key: string, includeFolders: FileName['folders']): FileName['folders'] {
   return key === 'file' || key === 'dir' ? includeFolders : foldersByKey.get(key);
 }

@@ -1,6 +1,11 @@
 /**
- * Evaluates the loop of a task into *passes*, one for each item. Each item stays lazy, so that one secret does not hide
- * the whole list. If only a run knows the items, one pass with an unknown item stands for them, and has a `doubt`.
+ * Evaluates the loop of a task into *passes*, one for each item, with the variables of the loop:
+ *
+ *     loop: [git, curl]                   two passes
+ *     loop: "{{ probe.stdout_lines }}"    one pass with an unknown item, which stands for all and has a `doubt`
+ *
+ * For an unknown item it also finds the *inputs*, the values that the item depends on, so that two revisions can still
+ * be compared. An item is evaluated only when it is read, so that one secret does not hide the whole list.
  */
 import { once } from '../../base/data/memo.js';
 import { dictOf, list, type Raw, type Value } from '../../formats/jinja/expressions.js';
@@ -49,9 +54,10 @@ export function readItems({ engine, scopes }: LoopReader, step: TaskStep, host: 
       // The engine resolves a placeholder that a placeholder returns.
       return raw as Value;
     });
-  // What an unknown item depends on, and why it is unknown. `listItems` may find more precise answers.
-  let trace = once(() => scopes.traceValue(scope, 'the loop', loop.value));
-  let unknown = unknownFor('run-time', 'only a run knows the items of the loop');
+  // What an unknown item depends on, and why it is unknown. The callback `listItems` below replaces both if it finds
+  // more precise answers, and sets `failure`.
+  let listLoopInputs = once(() => scopes.traceValue(scope, 'the loop', loop.value));
+  let unknownItem = unknownFor('run-time', 'only a run knows the items of the loop');
   let failure: FileFailure | undefined;
   const passes = listPasses<Raw>(step, variablesAt({ step, host }), loop, {
     listItems(plugin) {
@@ -69,18 +75,18 @@ export function readItems({ engine, scopes }: LoopReader, step: TaskStep, host: 
           mayBeList,
         }));
       else {
-        unknown = result.unknown;
-        trace = () => [
+        unknownItem = result.unknown;
+        listLoopInputs = () => [
           result.inputs,
           listHiddenInputs(plugin?.replace('community.general.', '') ?? 'list'),
-          // `with_items` and `loop` count as the same.
+          // The plugin is an input too, so that a change of it is noticed. `with_items` and `loop` count as the same.
           decisive('', plugin?.replace('items', 'list') ?? 'list'),
         ];
       }
       return undefined;
     },
     maxItems: 2000,
-    anyItem: () => withInputs(unknown, trace()),
+    anyItem: () => withInputs(unknownItem, listLoopInputs()),
     scalar: (value) => value,
     list,
     map: dictOf,
@@ -89,11 +95,18 @@ export function readItems({ engine, scopes }: LoopReader, step: TaskStep, host: 
   // Without a place, the message would say that the failing template is the value of the loop variable.
   if (failure && failingCode !== undefined)
     failure = { ...failure, place: failure.place ?? { name: '', text: failingCode, offset: 0 } };
-  const doubtful = passes.filter(({ doubt }) => doubt);
-  // The doubtful passes depend on their own items if there are certain ones beside them, and otherwise on the whole loop.
-  const traced =
-    doubtful.length === passes.length ? undefined : traceItems(engine, scope, doubtful);
-  return { passes, failure, failingCode, inputs: traced ?? (doubtful.length > 0 ? trace() : []) };
+  const uncertainPasses = passes.filter(({ doubt }) => doubt);
+  // If only some passes are uncertain, they depend on their own items. If all are, they depend on the whole loop.
+  const itemInputs =
+    uncertainPasses.length === passes.length
+      ? undefined
+      : traceItems(engine, scope, uncertainPasses);
+  return {
+    passes,
+    failure,
+    failingCode,
+    inputs: itemInputs ?? (uncertainPasses.length > 0 ? listLoopInputs() : []),
+  };
 }
 
 /**
@@ -110,6 +123,7 @@ function traceItems(
     // `any` marks an unknown item. The other doubt marks a candidate of `with_first_found`.
     if (doubt !== 'any') return undefined;
     const [item] = locals.values();
+    // `givenTemplate` just prints the item, and so collects all that the item reads.
     const result = engine.leniently(() => engine.renderText(scope, givenTemplate, item));
     if ('kind' in result) return undefined;
     inputs.push(inputsOf(result));
@@ -117,6 +131,7 @@ function traceItems(
   return inputs;
 }
 
+/** The lookups that read nothing but their arguments. */
 const readsOnlyTerms =
   /^(?:items|list|dict|nested|subelements|flattened|together|sequence|indexed_items)$/;
 

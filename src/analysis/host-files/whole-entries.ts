@@ -40,14 +40,20 @@ const maxTemplates = 10_000;
 /** An entry that lies deeper in a list or map is not found. */
 const maxDepth = 12;
 
-/** Whether a value is `hostvars` itself, or the entry of a host in it. */
+/**
+ * Whether a value is the entry of a host in `hostvars`, which `hostsOfEntries` maps to that host, or `hostvars` itself,
+ * which lists its entries with `listKnownValues`.
+ */
 export function isWholeEntry(value: Value): boolean {
   return (
     isKind(value, 'dict') && (hostsOfEntries.has(value) || value.listKnownValues !== undefined)
   );
 }
 
-/** The whole entries in a value. `open` evaluates a placeholder. A template inside the value counts only if it names `hostvars`. */
+/**
+ * The whole entries in a value. `open` evaluates a template inside the value, and is called only if that template names
+ * `hostvars`.
+ */
 export function listWholeEntries(raw: Raw, open: (raw: Raw) => Value, depth = 0): readonly Value[] {
   if (isKind(raw, 'unknown') || depth > maxDepth) return [];
   const text = templateOf(raw);
@@ -68,6 +74,7 @@ export function listBrokenIn(
   const search = searchesOf(task.engine)(step);
   return memo(search.results, entry, () => {
     const host = hostsOfEntries.get(entry);
+    // `apart` keeps what is asked about this host from counting as a question about the host that runs the task.
     if (host !== undefined)
       return step.run.interpreter.sharing.apart(() => listBrokenOf(search, step, host));
     // The value is `hostvars` itself. One broken host is enough to name, and the others would only use up the limit.
@@ -90,6 +97,7 @@ interface EntrySearch {
   templatesLeft: number;
 }
 
+/** Gives the search of each step (a task in the run of a play). All searches of an engine share one separate engine. */
 const searchesOf = oncePerObject(({ controller }: Engine) => {
   let engine: Engine | undefined;
   return oncePerObject((step: Step): EntrySearch => ({
@@ -99,6 +107,7 @@ const searchesOf = oncePerObject(({ controller }: Engine) => {
   }));
 });
 
+/** Evaluates each template in the variables of a host as `hostvars` has them, and lists those that fail. */
 function listBrokenOf(search: EntrySearch, step: Step, host: string): readonly BrokenEntry[] {
   if (search.templatesLeft <= 0) return [];
   const { engine } = search;
@@ -112,7 +121,9 @@ function listBrokenOf(search: EntrySearch, step: Step, host: string): readonly B
   const broken = templates.slice(0, search.templatesLeft).flatMap((template) => {
     const result = findUndefinedIn(engine, scope, template);
     if (result === undefined) return [];
+    // `subject` is the undefined name. It is passed on only if a template spells it out, and so is not computed.
     const { subject } = result;
+    // The path is `['hostvars', host, name, …]`.
     const variable = `\`${String(template.path[2])}\` of \`${host}\``;
     return {
       template,

@@ -68,7 +68,7 @@ export function listNamedFiles(project: Project): readonly FileReference[] {
 }
 
 function findNamedFiles(project: Project): readonly FileReference[] {
-  const named = project.plays.flatMap((play) =>
+  const ofVarsFiles = project.plays.flatMap((play) =>
     // An entry may be a list of alternatives. They share the span of that list, as the names of one task do.
     itemsAt(play.node, 'vars_files').flatMap((span) =>
       itemsOf(span).map((item): FileReference => {
@@ -83,20 +83,21 @@ function findNamedFiles(project: Project): readonly FileReference[] {
       }),
     ),
   );
-  // Many plays use the same role. Its tasks are read once, and count for all these plays.
+  // A scope is one use of a role, or the tasks of a play outside roles. Many plays use the same role, so the tasks of
+  // scopes with the same files are read once, and count for all their plays.
   const scopes = project.plays.flatMap((play) => listDistinctScopes(project, [play]));
-  const included = [...groupedBy(scopes, keyOfFiles).values()].flatMap((alike) =>
-    listIncludeTasks(project, alike[0]).flatMap((task) =>
+  const ofIncludeVars = [...groupedBy(scopes, keyOfFiles).values()].flatMap((scopesWithSameFiles) =>
+    listIncludeTasks(project, scopesWithSameFiles[0]).flatMap((task) =>
       listSpellings(nameOfFile(task), task).map((text): FileReference => ({
         how: 'include_vars',
         span: task.node,
         text,
-        plays: alike.map(({ play }) => play),
+        plays: scopesWithSameFiles.map(({ play }) => play),
         ...locateForAllCallers(task.place, text),
       })),
     ),
   );
-  return [...named, ...included].map((reference) => withRealFiles(project, reference));
+  return [...ofVarsFiles, ...ofIncludeVars].map((reference) => withRealFiles(project, reference));
 }
 
 /** Replaces each folder among the paths with its files, and resolves links. */
@@ -137,7 +138,7 @@ const indexCallerChains = oncePerObject((project: Project) => {
 
 /** The names in lookups such as `lookup('file', 'group_vars/' ~ name)`. */
 function listLookups(project: Project): readonly { span: Span; text: string }[] {
-  const namesFolder = (text: string): boolean => /(?:group|host)_vars/.test(text);
+  const mentionsVarsFolder = (text: string): boolean => /(?:group|host)_vars/.test(text);
   const mayHaveCode = (path: string): boolean =>
     /\.(?:ya?ml|j2)$/.test(path) || liesIn(project, path, 'templates', 'group_vars', 'host_vars');
   return listProjectFiles(project)
@@ -145,17 +146,18 @@ function listLookups(project: Project): readonly { span: Span; text: string }[] 
     .flatMap((path) => {
       const source = project.files.readIf(
         path,
-        (text) => namesFolder(text) && /\b(?:lookup|query|q) *\(/.test(text),
+        (text) => mentionsVarsFolder(text) && /\b(?:lookup|query|q) *\(/.test(text),
       );
       if (source === undefined) return [];
       return listCodesOfFile(project, source)
-        .filter(({ value }) => namesFolder(value))
+        .filter(({ value }) => mentionsVarsFolder(value))
         .flatMap((code) =>
           collectFromExpressions(parseCode(code).statements, (node) =>
+            // Each branch of each argument is spelled as a glob: `'group_vars/' ~ name` gives `group_vars/*`.
             (findLookup(node) === undefined ? [] : partsOf(node))
               .flatMap(listBranches)
               .map(spellName)
-              .filter(namesFolder)
+              .filter(mentionsVarsFolder)
               .map((name) => ({
                 span: spanOfNode(code, node),
                 text: name.replaceAll(/[*?]/g, '{{ … }}'),

@@ -37,10 +37,13 @@ export interface ProjectRequest {
 }
 
 /** Equal requests give the same project, until a file changes. */
-export function openProject(all: Files, { services = [], ...request }: ProjectRequest): Project {
+export function openProject(
+  allFiles: Files,
+  { services = [], ...request }: ProjectRequest,
+): Project {
   const { inventories, playbooks = [], isSearched, inventoryFiles, root, otherRoots } = request;
   const key = [
-    findSourceFolders(all.system, inventories),
+    findSourceFolders(allFiles.system, inventories),
     playbooks,
     isSearched,
     // `inventoryFiles` matters only to the search, which does not take place if playbooks are named.
@@ -50,7 +53,7 @@ export function openProject(all: Files, { services = [], ...request }: ProjectRe
     request.within,
   ];
   return withServices(
-    all.keep(openProject, JSON.stringify(key), () => readProject(all, request)),
+    allFiles.keep(openProject, JSON.stringify(key), () => readProject(allFiles, request)),
     services,
   );
 }
@@ -61,19 +64,21 @@ export function withServices(project: Project, services: readonly ServicePlay[])
   return plays.length === 0 ? project : { ...project, plays: [...project.plays, ...plays] };
 }
 
-function readProject(all: Files, request: ProjectRequest): Project {
-  const { system } = all;
-  const config = all.config();
+/** Decides which folders may be read, finds the playbooks unless the request names them, and reads their plays. */
+function readProject(allFiles: Files, request: ProjectRequest): Project {
+  const { system } = allFiles;
+  const config = allFiles.config();
   const inventoryFolders = findSourceFolders(system, request.inventories);
   const root = request.root ?? findRoot(system, inventoryFolders[0] ?? runFolder(system), config);
   const namedPlaybooks = (request.playbooks ?? []).map((path) => resolve(system.cwd, path));
-  const otherRoots = namedPlaybooks
+  // A named playbook outside the project makes its own work tree, or else its folder, readable too.
+  const rootsOfOutsidePlaybooks = namedPlaybooks
     .map((path) => dirname(system.realPath(path)))
     .filter((folder) => !isWithin(root, folder))
     .map((folder) => workTreeOf(system, folder) ?? folder);
-  const roots = [root, ...otherRoots, ...(request.otherRoots ?? [])];
+  const roots = [root, ...rootsOfOutsidePlaybooks, ...(request.otherRoots ?? [])];
   const openRealFolder = oncePerKey((path) =>
-    openPlaybookFolder(all, path, { root, inventoryFolders }),
+    openPlaybookFolder(allFiles, path, { root, inventoryFolders }),
   );
   const openFolder = (path: string): PlaybookFolder => openRealFolder(system.realPath(path));
   /**
@@ -81,19 +86,20 @@ function readProject(all: Files, request: ProjectRequest): Project {
    * them.
    */
   const playbookFolders = new Set(inventoryFolders.map(openFolder));
-  const isUsable = installedContentTest(system, roots);
-  const extraVarsFiles = listExtraVars(all).flatMap((vars) =>
+  const isInstalledContent = installedContentTest(system, roots);
+  const extraVarsFiles = listExtraVars(allFiles).flatMap((vars) =>
     typeof vars === 'string' ? system.realPath(vars) : [],
   );
+  // Outside `roots`, only the files of `-e` and the installed roles and collections may be read.
   const files = openProjectFiles(
-    all,
+    allFiles,
     roots,
     (path) =>
       extraVarsFiles.includes(path) ||
-      [...playbookFolders].some((folder) => isUsable(folder, path)),
+      [...playbookFolders].some((folder) => isInstalledContent(folder, path)),
   );
   const ownFolders = [...inventoryFolders, ...(config.file ? [dirname(config.file.path)] : [])];
-  const paths =
+  const playbookPaths =
     namedPlaybooks.length > 0 || request.isSearched === false
       ? namedPlaybooks
       : findPlaybookFiles(files, {
@@ -108,7 +114,7 @@ function readProject(all: Files, request: ProjectRequest): Project {
     playbookFolders.add(folder);
     return folder;
   });
-  const playbooks = paths
+  const playbooks = playbookPaths
     .map((path) => ({ path, ...readPlays(path) }))
     .filter(({ plays }) => plays.length > 0);
   const plays = [...new Set(playbooks.flatMap((playbook) => playbook.plays))];
@@ -125,9 +131,13 @@ function readProject(all: Files, request: ProjectRequest): Project {
 }
 
 /**
- * Returns a function that attaches `run` to a folder. `run` says how the other playbooks of a run change the search for
- * roles: by a default collection (`atLoad`, `atEnd`), or by the `collections/` of the folder `start`. Equal arguments
- * give the same object, and a run that changes nothing gives the folder itself.
+ * Returns a function that attaches `run` to the folder of a playbook. `run` says how the other playbooks of the same
+ * command change the search for roles:
+ * - `atLoad` and `atEnd` are the collection in which short names are looked up first, when the play is loaded and when
+ *   all plays are;
+ * - `start` is the folder whose `collections/` counts.
+ *
+ * Equal arguments give the same object, and a run that changes nothing gives the folder itself.
  */
 function runFolderOpener(): (folder: PlaybookFolder, run?: RunCollections) => PlaybookFolder {
   const folders = new Map<string, PlaybookFolder>();

@@ -26,7 +26,7 @@ interface ServiceCode {
 }
 
 export function findServiceCode(
-  all: Files,
+  allFiles: Files,
   inventoryPath: string,
   services: readonly Service[],
 ): readonly ServiceCode[] {
@@ -34,15 +34,17 @@ export function findServiceCode(
     describeServices(inventoryPath, [service], () => []).map((play) => ({ service, play })),
   );
   if (withTasks.length === 0) return [];
-  const folder = all.system.realPath(dirname(inventoryPath));
-  const root = findRoot(all.system, folder, all.config());
-  const project = openProject(all, {
+  const folder = allFiles.system.realPath(dirname(inventoryPath));
+  const root = findRoot(allFiles.system, folder, allFiles.config());
+  // Each service becomes one play of a project without playbooks, so `project.plays` has the order of `withTasks`.
+  const project = openProject(allFiles, {
     inventories: [inventoryPath],
     services: withTasks.map(({ play }) => play),
     isSearched: false,
     root: isWithin(root, folder) ? root : folder,
   });
   return withTasks.map(({ service }, index) => {
+    // A scope is one use of a role (`use`), or the tasks of the play outside roles.
     const { scopes } = contentsOf(project, itemAt(project.plays, index));
     const roles = lastOfEach(
       scopes.flatMap(({ use }) => use?.role ?? []),
@@ -63,8 +65,8 @@ export function findServiceCode(
 }
 
 /**
- * The files outside roles that a play or a role uses: the files of tasks that it includes, and for a play the sources
- * of `template` and `copy`.
+ * The files outside roles that a scope uses: the task files that it includes and, unless the scope is a role, the
+ * sources of its `template` and `copy` tasks.
  */
 export function listOwnFiles(project: Project, scope: TaskScope): readonly string[] {
   if (scope.use !== undefined) return scope.taskFiles;
@@ -75,5 +77,6 @@ export function listOwnFiles(project: Project, scope: TaskScope): readonly strin
       ? locateForTask(task.place, part, name, task).paths
       : [];
   });
+  // `admits` drops the paths outside the project and its installed roles and collections.
   return [...scope.taskFiles, ...sources.filter(project.files.admits)];
 }

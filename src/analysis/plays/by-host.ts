@@ -1,7 +1,7 @@
 /**
  * Computes results that depend on a host only once for all hosts that are alike. A result is computed when a host first
- * needs it, and is kept with the questions that the computation asked about that host. The next host that gives the same
- * answers gets the same result:
+ * needs it, and is kept with the questions that the computation asked about that host. The next host that gives the
+ * same answers gets the same result:
  *
  *     const isLarge = share((host) => ask(sizeOf, host) === 'large');   // runs once for each size
  *
@@ -15,8 +15,8 @@ export type ByHost<T> = (host: string) => T;
 
 export interface Sharing {
   /**
-   * Wraps a computation. With `keyOf`, results with equal keys become one object, so that what depends on them is shared
-   * too.
+   * Wraps a computation. With `keyOf`, results with equal keys become one object, so that what depends on them is
+   * shared too.
    */
   readonly share: <T>(compute: ByHost<T>, keyOf?: (result: T) => string) => ByHost<T>;
   /** For a result that is the same for all hosts, although it may look at any of them. */
@@ -24,7 +24,8 @@ export interface Sharing {
   /** Computes something about another host. Its questions say nothing about the host of the computation around it. */
   readonly apart: <T>(compute: () => T) => T;
   /**
-   * Asks a question about the host, and records it for the computation that is running. Answers are compared by identity.
+   * Asks a question about the host, and records it for the computation that is running. Answers are compared by
+   * identity.
    */
   readonly ask: <T>(question: ByHost<T>, host: string) => T;
   /** Groups hosts by their result. If the result does not depend on the host, its list of hosts is undefined. */
@@ -38,14 +39,19 @@ export interface Sharing {
   readonly numberOf: (item: object) => number;
 }
 
+/** A question about a host, with the answer that one computation got. */
 interface Asked {
   readonly question: ByHost<unknown>;
   readonly answer: unknown;
 }
 
 /**
- * One run of a computation. The runs that got another answer to one of its questions are in `forks`, by the index of that
- * question and the answer.
+ * One run of a computation, with the questions that it asked. The runs that got another answer to one of these
+ * questions are in `forks`, by the index of that question and the answer. So the cases form a decision tree:
+ *
+ *     first case:   sizeOf = large, osOf = Debian
+ *     forks[0]:     sizeOf = small, …
+ *     forks[1]:     sizeOf = large, osOf = RedHat, …
  */
 interface Case<T> {
   readonly asked: readonly Asked[];
@@ -62,6 +68,7 @@ interface Kept<T> {
 /** How deeply shared computations may call each other on the stack. A long chain of `set_fact` would overflow it. */
 const maxDepth = 32;
 
+/** Unwinds the stack, so that `job` can run from its bottom. */
 class TooDeep extends Error {
   readonly job: () => void;
 
@@ -73,69 +80,72 @@ class TooDeep extends Error {
 
 /** Without `isShared`, each host computes all its results itself. */
 export function createSharing(isShared = true): Sharing {
-  const all: Kept<unknown>[] = [];
+  const keptOfAllComputations: Kept<unknown>[] = [];
   // The list that collects the questions of the running computation. While it is undefined, they are dropped.
-  let asked: Asked[] | undefined;
-  const runShallow = createStack();
+  let openQuestions: Asked[] | undefined;
+  const runShallow = createDepthLimiter();
   // Runs `compute`, and collects its questions in `into`.
-  const record = <T>(into: Asked[] | undefined, compute: ByHost<T>, host: string): T => {
-    const outer = asked;
-    asked = into;
+  const runRecording = <T>(into: Asked[] | undefined, compute: ByHost<T>, host: string): T => {
+    const outer = openQuestions;
+    openQuestions = into;
     try {
       return compute(host);
     } finally {
-      asked = outer;
+      openQuestions = outer;
     }
   };
-  const run = <T>(compute: ByHost<T>, host: string): Case<T> => {
+  const runCase = <T>(compute: ByHost<T>, host: string): Case<T> => {
     // Without sharing, each case starts with the question for the name of the host, which no other host answers alike.
     const questions = isShared ? [] : [{ question: String, answer: host }];
-    return { asked: questions, result: record(questions, compute, host) };
+    return { asked: questions, result: runRecording(questions, compute, host) };
   };
-  const apart: Sharing['apart'] = (compute) => record(undefined, compute, '');
+  const apart: Sharing['apart'] = (compute) => runRecording(undefined, compute, '');
   const share: Sharing['share'] = <T>(plain: ByHost<T>, keyOf?: (result: T) => string) => {
     const kept: Kept<T> = { first: undefined, results: undefined };
     const compute = keyOf ? withEqualResults(plain, keyOf) : plain;
-    all.push(kept);
-    // If the first case has asked no question, its result holds for all hosts. Any other result depends on the host, so
-    // the computation that calls this function records the call as one of its own questions.
-    const question = (host: string): T => {
+    keptOfAllComputations.push(kept);
+    // If the first case has asked no question, its result holds for all hosts. Otherwise each host has an entry in
+    // `results`.
+    const resultOf = (host: string): T => {
       if (kept.first?.asked.length !== 0 && kept.results?.has(host) !== true)
         runShallow(() => {
-          const result = apart(() => findOrAdd(kept, host, () => run(compute, host)));
+          const result = apart(() => findOrAddCase(kept, host, () => runCase(compute, host)));
           if (kept.first?.asked.length !== 0) (kept.results ??= new Map()).set(host, result);
         });
       if (kept.first?.asked.length === 0) return kept.first.result;
       const answer = kept.results?.get(host) as T;
-      asked?.push({ question, answer });
+      // The result depends on the host, so the calling computation records this call as one of its own questions.
+      openQuestions?.push({ question: resultOf, answer });
       return answer;
     };
-    return question;
+    return resultOf;
   };
   return {
     share,
     apart,
     once(compute) {
       const result = share(() => apart(compute));
-      return () => record(undefined, result, '');
+      return () => runRecording(undefined, result, '');
     },
     ask(question, host) {
-      const answer = record(undefined, question, host);
-      asked?.push({ question, answer });
+      const answer = runRecording(undefined, question, host);
+      openQuestions?.push({ question, answer });
       return answer;
     },
     classify: (results, listHosts) =>
-      classify(listHosts, (host, into) => record(into, results, host)),
+      classify(listHosts, (host, into) => runRecording(into, results, host)),
     mark() {
-      const start = all.length;
+      const start = keptOfAllComputations.length;
       return () => {
-        for (const kept of all.slice(start)) kept.first = kept.results = undefined;
+        for (const kept of keptOfAllComputations.slice(start))
+          kept.first = kept.results = undefined;
       };
     },
     numberOf: createNumbering(),
   };
 }
 
+/** Wraps a computation so that results with the same key become one object. */
 function withEqualResults<T>(compute: ByHost<T>, keyOf: (result: T) => string): ByHost<T> {
   let byKey: Map<string, T> | undefined;
   return (host) => {
@@ -163,7 +173,7 @@ function classify<T>(
  * The result of the case whose answers the host gives too. The search follows the questions of a case, and at the first
  * other answer goes on in the fork for that answer. If there is no such fork, `compute` adds it.
  */
-function findOrAdd<T>(kept: Kept<T>, host: string, compute: () => Case<T>): T {
+function findOrAddCase<T>(kept: Kept<T>, host: string, compute: () => Case<T>): T {
   const isAnsweredAlike = ({ question, answer }: Asked): boolean => question(host) === answer;
   if (kept.first === undefined) return (kept.first = compute()).result;
   // `start` is the first question of `current` after the fork that has led to it.
@@ -184,8 +194,11 @@ function findOrAdd<T>(kept: Kept<T>, host: string, compute: () => Case<T>): T {
   }
 }
 
-/** Returns a function that runs a job. If jobs nest too deeply, the innermost runs first, and the others start again. */
-function createStack(): (job: () => void) => void {
+/**
+ * Returns a function that runs a job, which may start further jobs. If jobs nest too deeply, the stack is unwound and
+ * the innermost job runs first. The outer jobs then start again, and find its result cached.
+ */
+function createDepthLimiter(): (job: () => void) => void {
   let depth = 0;
   const run = (job: () => void): void => {
     depth++;

@@ -1,10 +1,14 @@
 /**
- * The inventory as the interpreter of plays reads it: its hosts and groups (`Hosts`), and the variables of one host
- * (`HostView`). These variables depend on the folder of the playbook, which may have its own `group_vars`, and on the
- * groups that the host has joined through `group_by` or `add_host`.
+ * Answers what the inventory gives a host in a play: `Hosts` has the hosts and groups, and `HostView` the variables of
+ * one host. These variables depend on the `group_vars` beside the playbook, and on the groups that the host has joined
+ * through `group_by` or `add_host`:
  *
- * A *layer* is a map of variables, and one with a `condition` only may apply. A *stand-in* is a made-up host that takes
- * the place of those which an unreadable inventory has.
+ *     port: 80                                  # group_vars/all.yml
+ *     port: 81                                  # group_vars/Debian.yml
+ *     - group_by: key={{ ansible_os_family }}   # only a run knows whether the host joins `Debian`
+ *
+ * After this task, `listLayers('port')` gives two *layers*, or maps of variables: one with 80, and above it one with 81
+ * that only may apply.
  */
 import { memo, once, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
@@ -50,7 +54,7 @@ export interface Hosts {
   readonly listAll: () => readonly string[];
   /** False if a source of the inventory was not read. */
   readonly isComplete: boolean;
-  /** Set if made-up hosts stand in for those of such a source. */
+  /** Set if made-up hosts, the *stand-ins*, take the place of the hosts of a source that was not read. */
   readonly world?: OpenWorld | undefined;
   /** The groups of a host in the inventory, without `all`. */
   readonly listGroups: (host: string) => readonly string[];
@@ -62,7 +66,10 @@ export interface Hosts {
 
 /** One host with the `group_vars` and `host_vars` of a play. */
 export interface HostView {
-  /** The value in the inventory as a layer, and above it those of the groups that the host may join. Equal values give one list. */
+  /**
+   * The value of a variable in the inventory, and above it the values of the groups that the host may join. Hosts with
+   * equal values get the same list.
+   */
   readonly listLayers: (name: string) => readonly PlayLayer[];
   /** The value without the groups that the host only may join. */
   readonly get: (name: string) => Node | undefined;
@@ -71,7 +78,7 @@ export interface HostView {
   readonly readGroupNames: () => Value;
   /** Whether its value in the inventory takes the place of Ansible's, as for `inventory_dir`. */
   readonly replacesMagic: (name: string) => boolean;
-  /** The layers that it gets only from groups that it may have joined. Undefined if there are none. */
+  /** The layers of the host if it joins every group that it may. Undefined if that adds no layer. */
   readonly viewJoinable: () => JoinableView | undefined;
   readonly hasInHostVars: (name: string) => boolean;
   /**
@@ -87,6 +94,7 @@ export interface HostView {
 
 const unknown = unknownValue('input', nowhere);
 
+/** The layers of a variable that may have any value. */
 const unknownLayers: readonly PlayLayer[] = [
   { ...plainLayer('host', mapAt(nowhere, [])), result: unknown },
 ];
@@ -118,15 +126,18 @@ export function openNoHosts(): Hosts {
   };
 }
 
-/** With `takesVisible`, a variables file that cannot be read is taken to set nothing. */
+/**
+ * The hosts of an inventory. With `ignoresUnreadFiles`, a variables file that cannot be read counts as empty. Otherwise
+ * such a file may set any variable.
+ */
 export function openHosts(
   inventory: OpenInventory,
   folders: FolderViews,
-  takesVisible: boolean,
+  ignoresUnreadFiles: boolean,
 ): Hosts {
   const read = once(() => readBack(inventory.select(everything).value));
   const groupsOf = once(() => rankGroups(inventory.listGroups()));
-  const toLayers = layerMaker(inventory, takesVisible);
+  const toLayers = layerMaker(inventory, ignoresUnreadFiles);
   const listGroupNames = groupNameLister(inventory, (host) => hosts.listGroups(host));
   const world = inventory.unknownHosts && openWorld(inventory.unknownHosts);
   const views = oncePerObject((folder: PlaybookFolder) =>
@@ -137,25 +148,30 @@ export function openHosts(
   // For each folder, whether any group but `all` may set a variable.
   const setByGroups = new Map<PlaybookFolder, NameTest>();
   const openView = (folder: PlaybookFolder, host: string, membership: Membership): HostView => {
-    const seen = once(() => folders.see(folder, host, membership.joined));
+    const seeHost = once(() => folders.see(folder, host, membership.joined));
     const joinable = once(() =>
       viewJoinable(hosts, folders, folder, { ...membership, name: host }),
     );
     // A quick test whether a group that the host only may join can set the variable. It spares viewing these groups.
-    const mayChange = (name: string): boolean =>
+    const mayBeSetByJoin = (name: string): boolean =>
       membership.possible.length > 0 &&
       memo(setByGroups, folder, () => folders.indexJoinable(folder, host, () => true))(name);
     const findLayers = (name: string): readonly PlayLayer[] => {
-      const { get, hasUnreadFiles } = seen().variables;
+      const { get, hasUnreadFiles } = seeHost().variables;
       const value = get(name);
-      if (value === undefined && hasUnreadFiles === true && !takesVisible) return unknownLayers;
-      const ofJoins = mayChange(name) ? joinable() : undefined;
-      // The layers of a stand-in that would win if its groups were nested otherwise. Undefined if it may have any value.
-      const rivals = world?.standIns.has(host) ? listRivalLayers(world, read(), seen(), name) : [];
-      return rivals === undefined ? unknownLayers : toLayers(name, value, ofJoins, rivals);
+      if (value === undefined && hasUnreadFiles === true && !ignoresUnreadFiles)
+        return unknownLayers;
+      const withPossibleJoins = mayBeSetByJoin(name) ? joinable() : undefined;
+      // A stand-in also gets the layers that would win if the unread inventory nested its groups otherwise. Undefined
+      // means that the variable may have any value.
+      const rivals = world?.standIns.has(host)
+        ? listRivalLayers(world, read(), seeHost(), name)
+        : [];
+      if (rivals === undefined) return unknownLayers;
+      return toLayers(name, value, withPossibleJoins, rivals);
     };
     return {
-      ...describeVariables(seen, joinable),
+      ...describeVariables(seeHost, joinable),
       listLayers: oncePerKey(findLayers),
       readGroupNames: once(() =>
         world?.standIns.has(host) ? unknown : listGroupNames(host, membership),
@@ -181,17 +197,17 @@ export function openHosts(
 
 /** The parts of a view that only read the layers of the host. */
 function describeVariables(
-  seen: () => SeenHost,
+  seeHost: () => SeenHost,
   viewJoinable: HostView['viewJoinable'],
 ): Omit<HostView, 'listLayers' | 'readGroupNames'> {
-  const listPossible = (): readonly Layer[] => viewJoinable()?.layers ?? seen().listLayers();
+  const listPossible = (): readonly Layer[] => viewJoinable()?.layers ?? seeHost().listLayers();
   return {
     viewJoinable,
-    get: (name) => seen().variables.get(name),
-    listNotes: (name) => seen().variables.listNotes?.(name) ?? [],
-    replacesMagic: (name) => seen().variables.replacesMagic?.(name) === true,
+    get: (name) => seeHost().variables.get(name),
+    listNotes: (name) => seeHost().variables.listNotes?.(name) ?? [],
+    replacesMagic: (name) => seeHost().variables.replacesMagic?.(name) === true,
     hasInHostVars: (name) =>
-      seen()
+      seeHost()
         .listLayers()
         .some(({ kind, vars }) => kind === 'host_vars' && findEntry(vars, name)),
     listUnread: once(() =>
@@ -204,7 +220,7 @@ function describeVariables(
     ),
     listTemplatedNames: () => [
       ...new Set(
-        seen()
+        seeHost()
           .listLayers()
           .flatMap(({ vars }) => templatedNamesIn(vars)),
       ),
@@ -222,45 +238,45 @@ const templatedNamesIn = oncePerObject(({ entries }: MapNode) =>
 
 /**
  * Turns the value of a variable in the inventory into a layer. Above it come the values that only may beat it: those in
- * `contenders`, and those of the groups in `joinable`. Each of these keeps the name of its group.
+ * `standInRivals`, and those of the groups in `joinable`. Each of these layers keeps the name of its group.
  */
 type LayerMaker = (
   name: string,
   value: Node | undefined,
   joinable: JoinableView | undefined,
-  contenders: readonly Layer[],
+  standInRivals: readonly Layer[],
 ) => readonly PlayLayer[];
 
 /** Hosts with equal values get the same list, so that they share all that is computed from it. */
-function layerMaker(inventory: OpenInventory, takesVisible: boolean): LayerMaker {
+function layerMaker(inventory: OpenInventory, ignoresUnreadFiles: boolean): LayerMaker {
   const { mergesMaps } = inventory.readSettings(undefined);
   // The layers spell a variable as a typed inventory does.
   const spell = (name: string): string =>
     inventory.loaded ? findSpellings(inventory.loaded.inventory).nameInInventory(name) : name;
   const combines = mergesMaps ? 'merge' : 'replace';
-  const lists = new Map<string, Map<unknown, PlayLayer[]>>();
+  const layersByNameAndValues = new Map<string, Map<unknown, PlayLayer[]>>();
   const numberOf = createNumbering();
   // Plain scalars are equal by their value, and all other nodes by identity.
   const identify = (node: Node): unknown =>
     /^(?:string|int|bool)$/.test(node.kind) && !containsTemplate(node) && !('pythonType' in node)
       ? keyOfValue(node)
       : node;
-  return (name, value, joinable, contenders) => {
+  return (name, value, joinable, standInRivals) => {
     // A map that is merged can be changed by lower groups too. Without a name, `listJoinable` gives these as well.
     const isMerged = mergesMaps && value?.kind === 'map';
-    const rivals = joinable
-      ? [...contenders, ...listJoinable(joinable, isMerged ? undefined : spell(name))]
-      : contenders;
-    if (!takesVisible && rivals.some(({ isUnread }) => isUnread)) return unknownLayers;
-    const possible = rivals.flatMap(({ name: group, vars }) => {
+    const rivalLayers = joinable
+      ? [...standInRivals, ...listJoinable(joinable, isMerged ? undefined : spell(name))]
+      : standInRivals;
+    if (!ignoresUnreadFiles && rivalLayers.some(({ isUnread }) => isUnread)) return unknownLayers;
+    const rivalValues = rivalLayers.flatMap(({ name: group, vars }) => {
       const node = findEntry(vars, spell(name))?.value;
       return node === undefined ? [] : { group, node };
     });
-    if (value === undefined && possible.length === 0) return noLayers;
+    if (value === undefined && rivalValues.length === 0) return noLayers;
 
-    const keyOfRivals = possible.flatMap(({ group, node }) => [group, numberOf(node)]);
+    const keyOfRivals = rivalValues.flatMap(({ group, node }) => [group, numberOf(node)]);
     const key =
-      value && possible.length === 0
+      value && rivalValues.length === 0
         ? identify(value)
         : [value && numberOf(value), ...keyOfRivals].join();
     const toLayer = (node: Node, group?: string, condition?: string): PlayLayer => {
@@ -268,11 +284,11 @@ function layerMaker(inventory: OpenInventory, takesVisible: boolean): LayerMaker
       return { kind: 'host', name: group, order: undefined, combines, vars, condition };
     };
     return memo(
-      memo(lists, name, () => new Map()),
+      memo(layersByNameAndValues, name, () => new Map()),
       key,
       () => [
         ...(value ? [toLayer(value)] : []),
-        ...possible.map(({ group, node }) => toLayer(node, group, mayApply)),
+        ...rivalValues.map(({ group, node }) => toLayer(node, group, mayApply)),
       ],
     );
   };
@@ -286,25 +302,28 @@ function groupNameLister(
   inventory: OpenInventory,
   listGroups: Hosts['listGroups'],
 ): (host: string, membership: Membership) => Value {
-  const links = once(() => inventory.listGroups().map((group) => ({ ...group, hosts: [] })));
+  const groupTree = once(() => inventory.listGroups().map((group) => ({ ...group, hosts: [] })));
   // The groups of a host that the inventory has in `listed`, after it has joined more, with all their parents.
-  const listAfter = (listed: readonly string[], joined: Joined): readonly string[] => {
+  const listGroupsAfter = (listed: readonly string[], joined: Joined): readonly string[] => {
     if (joined.groups.length === 0) return listed;
     const direct = [...listed.filter((name) => name !== 'ungrouped'), ...joined.groups];
-    return rankGroups(addLinks(links(), joined.links), () => direct)('').map(({ name }) => name);
+    return rankGroups(
+      addLinks(groupTree(), joined.links),
+      () => direct,
+    )('').map(({ name }) => name);
   };
   const values = oncePerObject((_membership: Membership) => new Map<string, Value>());
   return (host, membership) => {
     const listed = listGroups(host);
     return memo(values(membership), listed.join('\n'), () => {
-      const certain = listAfter(listed, membership.joined);
+      const certainGroups = listGroupsAfter(listed, membership.joined);
       // A possible join changes nothing if the host is in its groups anyway.
-      const isCertain = membership.possible.every(({ group = '', parents }) =>
-        [group, ...parents].every((name) => certain.includes(name)),
+      const hasOneOutcome = membership.possible.every(({ group = '', parents }) =>
+        [group, ...parents].every((name) => certainGroups.includes(name)),
       );
-      const lists = isCertain
-        ? [certain]
-        : listJoinings(membership).map((joined) => listAfter(listed, joined));
+      const lists = hasOneOutcome
+        ? [certainGroups]
+        : listJoinings(membership).map((joined) => listGroupsAfter(listed, joined));
       const options = lists.map((list) => knownValue(listAt(nowhere, list.toSorted(byCodePoint))));
       return options.length === 0 ? unknownValue('fact', nowhere) : oneOf(options, nowhere);
     });

@@ -1,11 +1,12 @@
 /**
- * A `set_fact` that turns the keys of a map into variables, as roles do with the file of an operating system:
+ * Lists the variables that a `set_fact` may set if it turns the keys of a map into variables, as roles do with the file
+ * of an operating system:
  *
  *     - include_vars: {file: "{{ ansible_os_family }}.yml", name: os_vars}
  *     - set_fact: {"{{ item.key }}": "{{ item.value }}"}
  *       with_dict: "{{ os_vars }}"
  *
- * Only a run knows which map it gets, but the task can set no name that none of them has.
+ * Only a run knows which file `os_vars` holds, but the task can set only the keys that these files have.
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
@@ -38,10 +39,14 @@ export interface MapLoop extends WrittenLoop {
   readonly keys: ReadonlyMap<string, string>;
 }
 
-/** Undefined for any other task, and if the maps or the names cannot be listed. */
+/**
+ * The loop of the task at `step`, on one host. Undefined for any other kind of task, and if the maps or the names
+ * cannot be listed.
+ */
 export function findMapLoop(step: Step, host: string): MapLoop | undefined {
   const written = step.task && readMapLoop(step.task);
   if (written === undefined) return undefined;
+  // `sharedAt` caches the result, and computes it once for all hosts that are alike.
   return sharedAt(step, findMapLoop, (asked) => listKeys(step, asked, written))(host);
 }
 
@@ -49,7 +54,9 @@ export function findMapLoop(step: Step, host: string): MapLoop | undefined {
 const loopOverMap =
   /^\{\{(\w+)(?:\|(?:d|default)\(\{\}\))?(\|(?:ansible\.builtin\.)?dict2items(?:\|list)?)?\}\}$/;
 
-/** Recognises such a task by its text: one argument with a computed name, and a loop over the entries of one variable. */
+/**
+ * Recognises such a task by its text: one argument with a computed name, and a loop over the entries of one variable.
+ */
 export const readMapLoop = oncePerObject((task: Task): WrittenLoop | undefined => {
   const loop = task.action === 'set_fact' ? findLoop(task) : undefined;
   if (loop === undefined) return undefined;
@@ -67,26 +74,28 @@ export const readMapLoop = oncePerObject((task: Task): WrittenLoop | undefined =
 /** Finds the maps that the variable may hold for a host, and the name that each of their keys gives. */
 function listKeys(step: Step, host: string, loop: WrittenLoop): MapLoop | undefined {
   const possible = listPossibleValues({ step, host }, loop.holder);
-  // A value of another step is the unevaluated template of a `set_fact`, which would need the variables of that step.
+  // Each value comes with the step whose variables its templates read. If that is another step, the value is the
+  // template of an earlier `set_fact`, which cannot be evaluated here.
   if (possible?.every((value) => value.step === step) !== true) return undefined;
   const values = possible.map(({ node }) => node);
   const isPlainMap = (node: Node): node is MapNode => node.kind === 'map' && !isSensitive(node);
   if (!values.every(isPlainMap)) return undefined;
-  const allKeys = new Set(values.flatMap(({ entries }) => entries.map(({ key }) => key)));
-  if (allKeys.size > maxIterations) return undefined;
+  const mapKeys = new Set(values.flatMap(({ entries }) => entries.map(({ key }) => key)));
+  if (mapKeys.size > maxIterations) return undefined;
   const variables = variablesAt({ step, host });
-  // The words of the task that may be names of variables.
-  const words = new Set(
+  // The words of the task that may be names of variables: `item` in `item.key`, but not `key`.
+  const wordsOfTask = new Set(
     stringsIn([step.node])
       .join()
       .match(/(?<![\w.])\w+/g),
   );
   const keys = new Map<string, string>();
-  for (const key of allKeys) {
+  for (const key of mapKeys) {
+    // The name of the variable is evaluated for an item with this key and an unknown value.
     const withKey = withItem(variables, toIteration(loop, key, undecidedAt(step.node)));
     const { text: name, reach } = resolveOne(withKey, loop.assignment.key, loop.assignment);
     // If one item may read or replace what another sets, the order of each map would count.
-    if (reach !== 'known' || words.has(name) || keys.has(name)) return undefined;
+    if (reach !== 'known' || wordsOfTask.has(name) || keys.has(name)) return undefined;
     keys.set(name, key);
   }
   return { ...loop, maps: values, keys };
@@ -101,12 +110,14 @@ export function listPossibleIterations(step: Step, host: string): readonly Itera
   const distinct = lastOfEach(entries, ({ key, value }) => key + keyOfValue(value));
   const mergesMaps = step.run.interpreter.layers.combines === 'merge';
   return distinct.map(({ key, value }) => {
+    // With `hash_behaviour=merge`, a map would be merged with an earlier value, so its result counts as unknown.
     const result =
       mergesMaps && value.kind === 'map' ? undefined : nodeOf(variables.compute(value));
     return toIteration(loop, key, result ?? undecidedAt(value));
   });
 }
 
+/** An iteration whose item is `{key, value}`. `isGuess` says that a run may not have this item. */
 function toIteration({ itemName }: WrittenLoop, key: string, value: Node): Iteration {
   const item = mapAt(value, [
     ['key', textAt(value, key)],

@@ -1,11 +1,14 @@
 /**
- * Ansible's order of precedence for the variables of a play. A *rank* is one row of that order, such as role defaults,
- * `vars_files` or `set_fact`. It is a function that gives the *layers* (maps of variables) which a host has in that row at
- * a step, lowest first. A layer with a `condition` only may apply.
+ * Ansible's order of precedence for the variables of a play. The lists `belowInventory` and `aboveInventory` spell out
+ * that order, and the rest of the file implements their rows.
  *
- * Each function gets a `Question`: a step (a task at one place of a run), a host, and the names of some variables. What
- * earlier tasks have set comes from their *writes*, which `visitChanges` goes through, latest first, until its callback
- * returns true. The host `noHost` stands for Ansible while it loads a play.
+ * A *rank* is one row, such as role defaults or `set_fact`. It is a function that takes a `Question` (some variables of
+ * one host at one task) and gives the *layers*, or maps of variables, of that row, lowest first:
+ *
+ *     vars: {port: 80}              # the rank of play vars has the layer {port: 80}
+ *     tasks:
+ *       - set_fact: {port: 81}      # for later tasks, the rank of `set_fact` has the layer {port: 81},
+ *         when: probe.changed       # with a `condition`, since it only may apply
  */
 import { pushAll, addIfNew } from '../../base/data/arrays.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
@@ -45,6 +48,10 @@ import {
   mayApply,
 } from './written-layers.js';
 
+/**
+ * Asks for some variables, or without `names` for all, of a `host` at a `step`, which is a task or the start of a play
+ * or role. The host `noHost` stands for Ansible while it loads a play.
+ */
 export interface Question extends Viewpoint {
   readonly names: Names;
   /**
@@ -60,16 +67,18 @@ export interface Question extends Viewpoint {
 /** `include_vars`, and above it `set_fact` and `register`. */
 const ofTasks: readonly Rank<Question>[] = [
   (question) => listLoaded(findLoads(question, 'variables'), question),
-  (question) => replacing(listWritten(question.step.run.state.facts, question)),
+  (question) => replacing(listSetByTasks(question.step.run.state.facts, question)),
 ];
 
-/** The loads that count as facts of the host, which rank below the variables of a play. */
+/**
+ * The files that `community.sops.load_vars` has loaded as facts of the host. They rank below the variables of a play.
+ */
 const ofLoadedFacts: Rank<Question> = (question) =>
   listLoaded(findLoads(question, 'facts'), question);
 
 /**
- * The ranks that lose to the inventory, lowest first: the defaults of all visible roles, and then those of the role that
- * the step is in.
+ * The ranks that lose to the inventory, lowest first: the defaults of all visible roles, and then those of the role
+ * that the step is in.
  */
 export const belowInventory: readonly Rank<Question>[] = [
   (question) => listExposed(question, 'defaults'),
@@ -78,7 +87,7 @@ export const belowInventory: readonly Rank<Question>[] = [
 
 /** The ranks that beat the inventory, lowest first. */
 export const aboveInventory: readonly Rank<Question>[] = [
-  listAdded,
+  listAddHostVars,
   ofLoadedFacts,
   ({ step, names }) => replacing(listPlayVars(step.run, names)),
   listPrompts,
@@ -96,7 +105,7 @@ export const aboveInventory: readonly Rank<Question>[] = [
 
 /** The ranks that `hostvars` has above the inventory. It has nothing of a play or a role. */
 export const aboveInHostvars: readonly Rank<Question>[] = [
-  listAdded,
+  listAddHostVars,
   ofLoadedFacts,
   ...ofTasks,
   listGivenVars,
@@ -118,7 +127,8 @@ export function readRanks(
     name,
     takesVisible,
   );
-  // A host that stands in for those of an unreadable inventory may get the variable from there.
+  // If an inventory cannot be read, made-up hosts (`standIns`) take the place of its hosts, and may get the variable
+  // from there. Through `sharing.ask`, the result is shared only among hosts that give the same answer.
   const mayBeSetUnseen =
     value === notSet &&
     hosts.world !== undefined &&
@@ -130,8 +140,8 @@ export function readRanks(
 const ofUnseenInventory = unknownValue('input', nowhere);
 
 /**
- * One of Ansible's own variables, such as `inventory_dir`. Undefined for other names, and if the inventory or one of the
- * ranks `above` it may replace the value.
+ * One of Ansible's own variables, such as `inventory_dir`. Undefined for other names, and if the inventory or one of
+ * the ranks `above` it may replace the value.
  */
 export function readMagic(
   viewpoint: Viewpoint,
@@ -146,6 +156,7 @@ export function readMagic(
   return isReplaced ? undefined : readAnsibleValue(viewpoint, name);
 }
 
+/** The rank of the inventory with its `group_vars` and `host_vars`, for the first of the names. */
 export function askInventory(question: Question): readonly PlayLayer[] {
   const [name = ''] = question.names ?? [];
   return question.host === noHost ? [] : askView(question, (view) => view.listLayers(name));
@@ -167,8 +178,8 @@ function listParams({ step, host, names, wants }: Question): readonly PlayLayer[
     const isWanted = host !== noHost && (names?.some((name) => param.names.includes(name)) ?? true);
     return (isWanted ? param.sourceOf(host) : undefined) ?? [];
   });
-  const all = wants === 'value' ? sources : [...sources, ...listOwnItems(step)];
-  return run.interpreter.layers.load(all, names);
+  const withItems = wants === 'value' ? sources : [...sources, ...listOwnItems(step)];
+  return run.interpreter.layers.load(withItems, names);
 }
 
 /** The loop variables of the task itself. All its iterations are one step, so these have only a name and no value. */
@@ -188,33 +199,35 @@ const itemSources = oncePerObject((task: NonNullable<Step['task']>): readonly Va
  * The defaults or `vars/` of all roles that the play has *exposed*, that is, made visible to all its tasks. The roles
  * that includes add come after those that are loaded with the play.
  *
- * An import in a role that was loaded before is *repeated*. Newer versions of Ansible apply it at its late place, and the
- * oldest at its earlier one. So it only may apply at the late place, and is certain as the lowest layer.
+ * If a role is loaded twice, the `import_role` in it is *repeated*. From 2.15 on, ansible-core applies the imported
+ * variables at the second place, and before that at the first. So they get two layers: one that only may apply at the
+ * second place, and a certain one at the bottom.
  */
 function listExposed(question: Question, part: keyof RoleSources): readonly PlayLayer[] {
   const { run } = question.step;
-  const loaded = listLoadedRoleVars(run, part, question.names);
-  if (run.exposures.length === 0 || question.host === noHost) return loaded;
+  const loadedWithPlay = listLoadedRoleVars(run, part, question.names);
+  if (run.exposures.length === 0 || question.host === noHost) return loadedWithPlay;
   const loadHighestFirst = (sources: readonly VarsSource[]): readonly PlayLayer[] =>
     run.interpreter.layers.load(sources, question.names).toReversed();
-  const added: PlayLayer[] = [];
-  const repeated = new Set<PlayLayer>();
+  const addedByIncludes: PlayLayer[] = [];
+  const bottomCopies = new Set<PlayLayer>();
   const exposedLater = new Set<RoleUse>();
+  // `visitChanges` goes through what earlier tasks may have done, latest first, until its callback returns true.
   visitChanges(findExposures(run, question.names), question, (exposure, isCertain) => {
     // Of the repeats of one import, only the last counts.
     if (exposure.isRepeated === true && exposedLater.has(exposure.use)) return false;
     if (isCertain) exposedLater.add(exposure.use);
     const sources = isCertain ? exposure[part] : asUnexposed(exposure)[part];
     const isRepeated = isCertain && exposure.isRepeated === true;
-    if (isRepeated) for (const layer of loadHighestFirst(sources)) repeated.add(layer);
+    if (isRepeated) for (const layer of loadHighestFirst(sources)) bottomCopies.add(layer);
     const layers = loadHighestFirst(isRepeated ? maySkipInOldest(sources) : sources);
-    pushAll(added, layers);
+    pushAll(addedByIncludes, layers);
     return question.wants === 'value' && layers.some(isWinner);
   });
-  const layers = [...loaded, ...added.reverse()];
+  const layers = [...loadedWithPlay, ...addedByIncludes.reverse()];
   // A repeated import that is certain at another place needs no copy at the bottom.
-  for (const layer of layers) repeated.delete(layer);
-  return [...[...repeated].reverse(), ...layers];
+  for (const layer of layers) bottomCopies.delete(layer);
+  return [...[...bottomCopies].reverse(), ...layers];
 }
 
 /** The variables of a role that only may have been included. */
@@ -223,7 +236,9 @@ const asUnexposed = oncePerObject(({ use, defaults, vars }: Exposure): RoleSourc
   return { defaults: onCondition(defaults, condition), vars: onCondition(vars, condition) };
 });
 
-/** The includes so far whose roles expose one of the names. The list is kept, and only new includes are checked. */
+/**
+ * The includes so far whose roles expose one of the names. `keep` caches the list, so only new includes are checked.
+ */
 export function findExposures(run: PlayRun, names: Names): readonly Write<Exposure>[] {
   const { keep, layers } = run.interpreter;
   const list = keep(run.exposures, keyOfNames(names), () => ({
@@ -232,21 +247,24 @@ export function findExposures(run: PlayRun, names: Names): readonly Write<Exposu
   }));
   const setsName = ({ defaults, vars }: Exposure): boolean =>
     layers.load([...defaults, ...vars], names).length > 0;
-  // The guesses of an exposure are all its roles, and are the same for any host.
+  // `guesses` lists all roles that the include may lead to, which are the same for any host.
   for (const write of run.exposures.slice(list.checked))
     if (write.guesses(noHost).some(setsName)) list.writes.push(write);
   list.checked = run.exposures.length;
   return list.writes;
 }
 
-/** Whether a layer certainly hides all lower ones. */
+/**
+ * Whether a layer certainly hides all lower ones. `hidesLower` marks a task that has certainly run, although its result
+ * is not known.
+ */
 export function isWinner({ condition, hidesLower, combines }: PlayLayer): boolean {
   return combines === 'replace' && (condition === undefined || hidesLower === true);
 }
 
 /** The variables of `add_host` are the host's own in the inventory, so its `host_vars` beat them. */
-function listAdded(question: Question): readonly PlayLayer[] {
-  return listWritten(question.step.run.state.added, question).filter(
+function listAddHostVars(question: Question): readonly PlayLayer[] {
+  return listSetByTasks(question.step.run.state.added, question).filter(
     ({ vars }) =>
       !askView(question, (view) => vars.entries.some(({ key }) => view.hasInHostVars(key))),
   );
@@ -275,19 +293,20 @@ function findLoads({ step, names }: Question, as: 'variables' | 'facts'): readon
 }
 
 /**
- * The layers of the files that `include_vars` has loaded before the step, as far as the question needs them. Each write
- * has a *stack*, which gives the layers of its files for some names.
+ * The layers of the files that `include_vars` has loaded before the step, as far as the question needs them. A `Write`
+ * is one such task, and its `Stack` is a function that gives the layers of its files for some names.
  */
 function listLoaded(writes: readonly Write<Stack>[], question: Question): readonly PlayLayer[] {
   const { names, host, wants, step } = question;
   if (writes.length === 0 || host === noHost || wants === 'written') return [];
   // Of the files that cannot be read, a question about a value needs only one.
-  const isUnread = writes === step.run.state.unread;
+  const listsUnreadFiles = writes === step.run.state.unread;
   const layers = new Set<PlayLayer>();
-  const seen = new Set<Stack>();
+  const possibleStacks = new Set<Stack>();
   const endsAtWinner = wants === 'value' || wants === 'options';
+  // The callback gets the latest task first, and returns true once no earlier one is needed.
   visitChanges(writes, question, (stack, isCertain) => {
-    if (!isCertain && !addIfNew(seen, stack)) return false;
+    if (!isCertain && !addIfNew(possibleStacks, stack)) return false;
     // `giveUp` gives an unknown value if too many large files have the name to parse them.
     const unknown = endsAtWinner ? stack.giveUp?.(names?.[0] ?? '') : undefined;
     if (unknown !== undefined) {
@@ -297,14 +316,17 @@ function listLoaded(writes: readonly Write<Stack>[], question: Question): readon
     const ofStack = stack(names).map((layer) => (isCertain ? layer : asPossible(layer)));
     for (const layer of ofStack.toReversed()) layers.add(layer);
     if (endsAtWinner)
-      return isUnread || ofStack.some((layer) => isWinner(layer) && !layer.isUnread);
-    return names?.length === 1 && !isUnread && layers.size >= maxWrites;
+      return listsUnreadFiles || ofStack.some((layer) => isWinner(layer) && !layer.isUnread);
+    return names?.length === 1 && !listsUnreadFiles && layers.size >= maxWrites;
   });
   return [...layers].reverse();
 }
 
-/** The layers that `set_fact`, `register` or `add_host` have written before the step, as far as the question needs them. */
-function listWritten(log: Log, question: Question): readonly PlayLayer[] {
+/**
+ * The layers that `set_fact`, `register` or `add_host` have set before the step, as far as the question needs them.
+ * `log` has one `Write` for each such task.
+ */
+function listSetByTasks(log: Log, question: Question): readonly PlayLayer[] {
   const { names, host, wants } = question;
   const writes = host === noHost || wants === 'written' ? [] : log.find(names);
   if (writes.length === 0) return [];
@@ -317,7 +339,7 @@ function listWritten(log: Log, question: Question): readonly PlayLayer[] {
     // In place of a list of names, a write may have a test for them.
     return typeof written === 'object' && written.every((name) => settled.has(name));
   };
-  // Returns true once no earlier write is needed.
+  // Gets the latest write first, and returns true once no earlier one is needed.
   const visit = (change: PlayLayer, isCertain: boolean): boolean => {
     if (!maySet(change, names)) return false;
     const layer = isCertain ? change : asPossible(change);
@@ -342,7 +364,7 @@ function maySet({ vars, result }: PlayLayer, names: Names): boolean {
   return key !== undefined && names?.some((name) => mayBe(key, name)) === true;
 }
 
-const reduced = oncePerObject((_layer: PlayLayer) => new Map<string, PlayLayer>());
+const reducedCopies = oncePerObject((_layer: PlayLayer) => new Map<string, PlayLayer>());
 
 /**
  * Within some ranks, a map replaces an earlier one even with `hash_behaviour=merge`. This removes the replaced entries
@@ -350,19 +372,19 @@ const reduced = oncePerObject((_layer: PlayLayer) => new Map<string, PlayLayer>(
  */
 export function replacing(layers: readonly PlayLayer[]): readonly PlayLayer[] {
   if (layers.length < 2 || layers[0]?.combines !== 'merge') return layers;
-  const later = new Set<string>();
+  const replacedLater = new Set<string>();
   return layers
     .toReversed()
     .flatMap((layer) => {
       const { vars, condition } = layer;
-      const entries = vars.entries.filter(({ key }) => !later.has(key));
+      const entries = vars.entries.filter(({ key }) => !replacedLater.has(key));
       for (const { key, value } of condition === undefined ? entries : [])
-        if (value.kind === 'map') later.add(key);
+        if (value.kind === 'map') replacedLater.add(key);
       if (entries.length === vars.entries.length) return layer;
       const key = entries.map((entry) => entry.key).join('\n');
       return key === ''
         ? []
-        : memo(reduced(layer), key, () => ({ ...layer, vars: { ...vars, entries } }));
+        : memo(reducedCopies(layer), key, () => ({ ...layer, vars: { ...vars, entries } }));
     })
     .reverse();
 }

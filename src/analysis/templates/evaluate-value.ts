@@ -1,6 +1,9 @@
 /**
- * Replaces each template in a value by its result. A template that cannot be evaluated becomes an
- * unknown value, and one that read a secret a sensitive one, so that the rest can still be shown.
+ * Replaces each template in a value by its result. A template that cannot be evaluated becomes an unknown value, and
+ * one that reads a secret becomes a sensitive value, so that the rest can still be shown:
+ *
+ *     url: "https://{{ domain }}"        gives   url: https://example.com
+ *     memory: "{{ ansible_memfree_mb }}"         memory: (unknown)
  */
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { spanOf } from '../../base/source/source.js';
@@ -16,14 +19,16 @@ import { mapParts } from '../../formats/yaml/walk.js';
 export interface EvaluatedValue {
   /** Undefined if the whole value is `omit`. */
   readonly value: Node | undefined;
-  /** One for each unknown part. */
+  /** For each unknown part, the reason why it is not known. */
   readonly obstacles: readonly Obstacle[];
+  /** Sentences on why a real run may get another value. */
   readonly notes: readonly ResultNote[];
 }
 
 /**
- * With `reveals`, `!vault` values are decrypted too, and the obstacles and notes of secret results
- * are kept. Without it, a secret result does not even show whether it is known.
+ * Evaluates `start.node` with the variables of one host (`scope`). With `reveals`, `!vault` values are decrypted too,
+ * and the obstacles and notes of secret results are kept. Without it, a secret result does not even show whether it is
+ * known.
  */
 export function evaluateValue(
   evaluator: Evaluator,

@@ -1,11 +1,14 @@
 /**
- * Evaluates the templates in variables as ansible-core 2.19 and later do, without running anything. For `url:
- * "https://{{ domain }}"` on one host, it returns an `Evaluation`: the value, or the reason why it is not known, and
- * whether a secret was read.
+ * Evaluates the templates in variables as ansible-core 2.19 and later do, without running anything. The result is an
+ * `Evaluation`: the value, or the reason why it is not known, and whether a secret was read.
  *
- * Each template is evaluated in a *frame*, which records what it reads (`frames.ts`), once for each *scope*, the
- * variables of one host (`scopes.ts`). If the next host gives it the same values, the result is reused. One evaluator
- * serves a whole command, which therefore shares the limits of the Jinja engine.
+ *     url: "https://{{ domain }}"
+ *     domain: "{{ stage }}.example.com"
+ *
+ * For `url`, the Jinja interpreter looks up `domain` in the *scope*, the variables of one host. A variable that is a
+ * template is a *placeholder*, which calls `resolve` when it is read. Each template is evaluated in a *frame*, which
+ * records what it reads, so the frame of `domain` lies on that of `url` in a stack. A second host with the same `stage`
+ * reuses both results.
  */
 import { asSensitive, isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Node, StringNode } from '../../formats/yaml/node.js';
@@ -118,13 +121,16 @@ interface State extends Scopes, TemplateReader {
   readonly latest: Map<Node, Frame> | undefined;
 }
 
+/** The templates of one evaluator share the limits of the Jinja interpreter on work and size. */
 export function createEvaluator(
   inventory: TemplateInventory,
   options: EvaluatorOptions = {},
 ): Evaluator {
   const parsed = options.parsed ?? createParsed();
-  const trial = createTrial(inventory, (withoutNotes) => openEvaluator(withoutNotes, { parsed }));
-  return openEvaluator(
+  const trial = createTrial(inventory, (withoutNotes) =>
+    assembleEvaluator(withoutNotes, { parsed }),
+  );
+  return assembleEvaluator(
     inventory,
     { ...options, parsed },
     options.isForNames === true ? { ...trial, failsAsWhole: () => false } : trial,
@@ -133,7 +139,7 @@ export function createEvaluator(
 
 type OptionsWithCache = EvaluatorOptions & { readonly parsed: ParsedTemplates };
 
-function openEvaluator(
+function assembleEvaluator(
   inventory: TemplateInventory,
   options: OptionsWithCache,
   trial?: Trial,
@@ -207,6 +213,7 @@ function createState(
   return state;
 }
 
+/** Implements `Evaluator.evaluate`, for a single template or for any other value with templates inside. */
 function evaluateNode(state: State, scope: TemplateScope, node: Node, path: Path): Evaluation {
   const { oldCore, trial } = state;
   const evaluation = isTemplate(node)
@@ -223,7 +230,10 @@ function evaluateNode(state: State, scope: TemplateScope, node: Node, path: Path
     : evaluation;
 }
 
-/** Keeps the result in the frame of the template, so that hosts which share the frame share the result too. */
+/**
+ * Evaluates a value that is one template. The result is kept in its frame, so hosts that share the frame share the
+ * result too.
+ */
 function evaluateTemplate(
   state: State,
   scope: TemplateScope,
@@ -251,12 +261,16 @@ function finish(
   span: Span,
   start: () => Raw,
 ): Evaluation {
+  // This frame belongs to no template. It collects the secrecy and the notes of all that the evaluation reads.
   const caller = createFrame();
   while (stack.length > 0) stack.pop();
   stack.push(caller);
   const result = interpreter.finish(start);
   const { isSecret, hasPassword, readsDiffering } = caller;
+  // `isSecret`: a value marked as secret was read. `readsHidden`: an unencrypted one that looks like a secret was.
+  // `hasPassword`: that value lies under a key that names a password.
   const secrecy = { isSecret, hasPassword, readsHidden: hasPassword || caller.readsHidden };
+  // `readsDiffering`: an ansible-core before 2.19 may evaluate something differently that was read here.
   const notes = oldCore && readsDiffering ? addOldCoreNote(caller.notes, oldCore) : caller.notes;
   if (result.kind === 'omit') return { kind: 'omit', ...secrecy, notes };
   const node = result.kind === 'value' ? nodeOfResult(result.value, span, true) : undefined;
@@ -278,7 +292,11 @@ function finish(
   };
 }
 
-/** Evaluates a template for the innermost frame. Templates inside its value stay placeholders. */
+/**
+ * Evaluates a template, or takes the result of its frame in this scope, and passes its secrecy and notes on to the
+ * frame that reads it. Templates inside the value stay placeholders. `stopAt` throws, and so makes the reader unknown
+ * too.
+ */
 function resolve(state: State, scope: TemplateScope, node: StringNode, path: Path): Value {
   const { stack } = state;
   const reader = innermost(stack);
@@ -352,8 +370,8 @@ function evaluateFrame(state: State, scope: TemplateScope, node: StringNode, pat
 }
 
 /**
- * Whether an earlier evaluation of a template also holds in this scope. It repeats the lookups of that one in the new
- * `frame`, which must give the same values, secrecy and notes.
+ * Whether the `earlier` evaluation of a template, on another host, also holds in this scope. Its variables are looked
+ * up again while the new `frame` is innermost, and must give the same values, secrecy and notes.
  */
 function hasSameInput(
   { lookUp, oldCore }: State,
@@ -368,6 +386,7 @@ function hasSameInput(
   return !frame.isSecret && hasSameMarks(frame, earlier);
 }
 
+/** Runs the Jinja interpreter on the text of one template. `frame` must be the innermost one. */
 function render(state: State, scope: TemplateScope, node: StringNode, frame: Frame): Value {
   const parsed = state.parse(node.value);
   if (parsed.obstacle !== undefined) return stopAt(unknownBecause(parsed.obstacle));
@@ -376,10 +395,10 @@ function render(state: State, scope: TemplateScope, node: StringNode, frame: Fra
   const lookUp = (name: string): Raw | undefined =>
     state.lookUp(scope, name, node.variables?.get(name));
   // The results of `lookup('vars', …)`, which a core before 2.19 treats differently if they are undefined.
-  const asked: LookedUp[] = [];
+  const varsLookups: LookedUp[] = [];
   const readVariable = (name: string, hasDefault: boolean): Raw | undefined => {
     const raw = lookUp(name);
-    asked.push({ value: raw, hasDefault });
+    varsLookups.push({ value: raw, hasDefault });
     return raw;
   };
   const value = state.interpreter.render(parsed.template, {
@@ -389,6 +408,10 @@ function render(state: State, scope: TemplateScope, node: StringNode, frame: Fra
   });
   if (parsed.inspectsTypes && frame.hasOpaqueType)
     stopFor('unsupported', 'only Ansible knows this type');
-  checkUnmodelled(frame, { scope, node, template: parsed.template, value, asked }, state.oldCore);
+  checkUnmodelled(
+    frame,
+    { scope, node, template: parsed.template, value, asked: varsLookups },
+    state.oldCore,
+  );
   return value;
 }

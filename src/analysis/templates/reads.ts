@@ -2,11 +2,10 @@
  * Lists the variables that the templates in a value read, so that an explanation can show them:
  * `"{{ db.host }}:{{ port }}"` reads `db.host` and `port`.
  *
- * There are two sources: the *lookups* that an evaluation has recorded, and the names in the text of the template. For a
- * known result, the lookups decide. An unknown one has ended early, so the text supplies the rest. For a secret one, only
- * the text counts, because the branch that was taken would reveal the secret.
- *
- * A *scope* is the variables of one host, either as a task sees them or as its entry in `hostvars` has them.
+ * There are two sources: the accesses to variables that the evaluator has recorded, here called *lookups*, and the
+ * names in the text of the template. If the result is known, the lookups are complete. If it is unknown, the evaluation
+ * has ended early, so the text supplies the rest. If it is secret, only the text counts, because the branch that was
+ * taken would reveal the secret.
  */
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -21,7 +20,7 @@ import { nodeAt } from '../../formats/yaml/look-up.js';
 import { firstOfEach } from '../../base/data/distinct.js';
 
 export type Read = {
-  /** The host whose variable it is. */
+  /** The variables of the host that is read, as a task sees them or as its entry in `hostvars` has them. */
   readonly scope: TemplateScope;
   /** The variable, and the keys below it that the template names. */
   readonly path: Path;
@@ -64,13 +63,15 @@ function readsOf(
   // For each name in the text, the keys that follow it: `db.host` and `db.port` give `db` with `[[host], [port]]`.
   const keysByName = evaluator.listPaths(node.value);
   const hasAllLookups = kind !== 'unknown' && !isSecret;
-  const direct = lookups.filter(({ host, group }) => host === undefined && group === undefined);
+  const directLookups = lookups.filter(
+    ({ host, group }) => host === undefined && group === undefined,
+  );
   const names = new Set([
-    ...direct.map(({ name }) => name),
+    ...directLookups.map(({ name }) => name),
     ...(hasAllLookups ? [] : keysByName.keys()),
   ]);
   // A lookup has a `group` if it went through `groups`, and a `host` if it went through `hostvars`.
-  const indirect = lookups.flatMap(({ name, host, group }) => {
+  const groupAndHostvarsReads = lookups.flatMap(({ name, host, group }) => {
     if (group !== undefined) return readGroup(evaluator, scope, group);
     return host === undefined
       ? []
@@ -80,10 +81,10 @@ function readsOf(
     // `groups`, `hostvars` and `vars` contain other values. A template inside `hostvars` can read only `groups`.
     const isContainer = name === 'groups' || (scope.isTask && /^(?:host)?vars$/.test(name));
     if (!isContainer) return readPath(evaluator, scope, [name, ...keys]);
-    // A container is left out if its entries are listed: those of `vars` in `direct`, and the others in `indirect`.
+    // A container is left out if its entries are listed. Those of `vars` are among the direct lookups.
     const hasEntries =
       name === 'vars' ||
-      indirect.some(({ path: [first] }) =>
+      groupAndHostvarsReads.some(({ path: [first] }) =>
         name === 'groups' ? first === 'groups' : first !== 'groups',
       );
     if (hasAllLookups && hasEntries) return [];
@@ -94,7 +95,7 @@ function readsOf(
   const namedReads = [...names]
     .filter((name) => !globalNames.has(name) || scope.variables.get(name) !== undefined)
     .flatMap((name) => (keysByName.get(name) ?? [[]]).flatMap((keys) => readName(name, keys)));
-  return [...namedReads, ...indirect];
+  return [...namedReads, ...groupAndHostvarsReads];
 }
 
 /**
@@ -135,13 +136,14 @@ function readPath(
   [name = '', ...keys]: readonly string[],
 ): Read {
   const path: (string | number)[] = [name];
-  // A fact that the user has given comes first. Then, for one of Ansible's own names, the host's variable does not count.
-  const isOfAnsible = isMagic(scope, name);
+  // A fact that the user has given wins. For a magic name, such as `inventory_hostname`, Ansible's value hides the
+  // host's variable.
+  const isMagicName = isMagic(scope, name);
   const magic =
     findValueInRun(scope, name) ??
-    (isOfAnsible ? findMagicValue(inventory, scope.host, name) : undefined);
+    (isMagicName ? findMagicValue(inventory, scope.host, name) : undefined);
   let node =
-    scope.variables.facts?.get(name) ?? (isOfAnsible ? undefined : scope.variables.get(name));
+    scope.variables.facts?.get(name) ?? (isMagicName ? undefined : scope.variables.get(name));
   if (node === undefined) {
     // Ansible supplies a text or a list. Otherwise, an obstacle says why only a run has a value, or there is none.
     const value = magic ?? describeUnset(scope, name);

@@ -1,6 +1,7 @@
 /**
- * Adapts a resolved inventory to the evaluator of templates: each host becomes a `HostVariables`, and the whole a
- * `TemplateInventory`. Variables are merged only when a template reads them.
+ * Hands the hosts of a resolved inventory to the evaluator of templates. For `{{ port }}` the evaluator asks the
+ * `HostVariables` of one host (`variablesOfHost`), and for `{{ groups.db }}` or `{{ hostvars.db1.port }}` the
+ * `TemplateInventory` (`toTemplateInventory`). The variables of a host are merged only when a template reads them.
  */
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -47,16 +48,18 @@ export function variablesOfHost(
       ? undefined
       : findVariable((merged ??= host.variables()), rank)?.value;
   };
-  /** Connection settings and composed values come first, then the merged variables, and last the generated ones. */
+  /**
+   * Three sources are asked in turn: the settings of the host's connection and the results of `compose`, then the
+   * merged variables, and last the `inventory_…` variables that this program generates.
+   */
   const get = (name: string): Node | undefined => {
     if (host.composed.length > 0 || name.startsWith('ansible_')) {
       const value = (connectionAndComposed ??= ownValues(host)).get(name);
       if (value !== undefined) return value;
     }
-    // Some hosts can find one variable without merging all.
+    // Where a host has `find`, that gives one variable without merging all.
     const value = (host.variables.find ?? findMerged)(name);
     if (value !== undefined || !name.startsWith('inventory_')) return value;
-    // The variables that the inventory script generates are not among the merged ones.
     generated ??= new Map();
     return memo(generated, name, () =>
       name === 'inventory_unknown'
@@ -64,9 +67,10 @@ export function variablesOfHost(
         : foldValue(listLayers(), name),
     );
   };
-  const unread = host.files === undefined ? [] : describeUnread(host.files.sources);
+  const unreadFileNotes = host.files === undefined ? [] : describeUnread(host.files.sources);
   const listNotes = (name: string): readonly ResultNote[] => {
-    const ofFiles = name === 'groups' || name === 'group_names' ? [] : unread;
+    // A variables file cannot change the groups.
+    const ofFiles = name === 'groups' || name === 'group_names' ? [] : unreadFileNotes;
     const ofPlays = listPlayNotes?.(name, get(name)) ?? [];
     return ofPlays.length === 0 ? ofFiles : [...ofFiles, ...ofPlays];
   };
@@ -75,8 +79,8 @@ export function variablesOfHost(
     listLayers,
     replacesMagic: (name) =>
       hasName(resolved, host, name) && !isHiddenByAnsible(name, 'task', listLayers),
-    hasUnreadFiles: unread.length > 0,
-    listNotes: unread.length > 0 || listPlayNotes !== undefined ? listNotes : undefined,
+    hasUnreadFiles: unreadFileNotes.length > 0,
+    listNotes: unreadFileNotes.length > 0 || listPlayNotes !== undefined ? listNotes : undefined,
   };
 }
 
@@ -89,22 +93,26 @@ function findInventoryUnknown(
   host: ResolvedHost,
   inventory: ResolvedInventory['inventory'],
 ): Node | undefined {
-  const nodes = [host.files?.listed ?? [], host]
+  // The host counts both as `--list` prints it, and with its `group_vars` and `host_vars`.
+  const awaitedValues = [host.files?.listed ?? [], host]
     .flat()
     .flatMap((view) => gapsOfHost(view, inventory))
     .flatMap((gap) => gap.nodes)
-    // An unknown value with an obstacle has another cause than a missing export.
+    // `gapsOfHost` lists all unknown values. Those with an `obstacle` are unknown for another reason than a wait.
     .filter(({ obstacle }) => obstacle === undefined);
   const references = lastOfEach(
-    nodes.flatMap((node) => node.references),
+    awaitedValues.flatMap((node) => node.references),
     ({ name }) => name,
   );
-  const [first] = nodes;
+  const [first] = awaitedValues;
   const text = references.map(({ name }) => name).join();
   return first && { ...first, references, text };
 }
 
-/** Whether any host of `resolved` may have the variable, or at least this one. */
+/**
+ * False if the host certainly lacks the variable. Unless the host has a list of its own names, the result is true for
+ * the variables of all hosts in `resolved`.
+ */
 export function hasName(
   resolved: Pick<ResolvedInventory, 'names'>,
   { variables, files }: ResolvedHost,
@@ -113,6 +121,7 @@ export function hasName(
   return variables.find && files ? files.names.has(name) : indexNames(resolved.names).has(name);
 }
 
+/** A note for each variables file of a host that could not be read. */
 const describeUnread = /* @__PURE__ */ oncePerObject(
   (sources: HostFiles['sources']): ResultNote[] =>
     listFiles({ sources })
@@ -137,6 +146,7 @@ export interface WholeInventory extends Pick<
   readonly viewAll: () => ResolvedInventory;
 }
 
+/** What templates see of the whole inventory, through `groups` and `hostvars`. */
 export function toTemplateInventory(
   { listAll, viewAll, ...settings }: WholeInventory,
   listPlayNotes?: ListPlayNotes,

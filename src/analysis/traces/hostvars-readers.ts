@@ -1,7 +1,7 @@
 /**
- * Finds the tasks that read a variable of one host through `hostvars`, in any play and whichever host runs them. For the
- * `port` of `db1`, that may be `{{ hostvars[groups.db[0]].port }}` in a play for `web`. A file is parsed, and a play is
- * run, only if its text has such a read.
+ * Finds the tasks that read a variable of one host through `hostvars`, in any play and whichever host runs them. For
+ * the `port` of `db1`, that may be `{{ hostvars[groups.db[0]].port }}` in a play for `web`. A file is parsed, and a
+ * play is run, only if its text has such a read.
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';
@@ -23,10 +23,11 @@ import { holdsForAny } from '../plays/verdicts.js';
 import { listLoadedVarsFiles } from '../playbooks/all-files.js';
 
 interface HostvarsReader {
+  /** The task, or the start of the play or role, that has the read. */
   readonly step: Step;
   /** The host that runs the step. */
   readonly runner: string;
-  /** The word `hostvars`. */
+  /** The place of the word `hostvars`. */
   readonly span: Span;
   /** False if only a run decides whose variable is read. */
   readonly isCertain: boolean;
@@ -37,8 +38,8 @@ interface ReaderSearch {
   readonly host: string;
   readonly name: string;
   /**
-   * The variables of the inventory whose templates read the name through `hostvars`. A task that reads one of these reads
-   * the name too.
+   * The variables of the inventory whose templates read the name through `hostvars`. A task that reads one of these
+   * reads the name too.
    */
   readonly aliases: ReadonlySet<string>;
 }
@@ -85,8 +86,8 @@ function listSources(
 }
 
 /**
- * Each read in one run of a play, with a host that runs it. It tries the host in question first, and then the other hosts
- * of the play until every read is certain.
+ * Each read in one run of a play, with a host that runs it. It tries the host in question first, and then the other
+ * hosts of the play until every read is certain.
  */
 function findInRun(
   search: ReaderSearch,
@@ -99,7 +100,8 @@ function findInRun(
   for (const runner of new Set([...(hosts.has(search.host) ? [search.host] : []), ...hosts])) {
     for (const { step, spans } of listCandidates(search, run, runner, sources))
       for (const span of spans) {
-        // A place that is certain already is not judged again. Otherwise `yes` replaces `may`, and the first `may` stays.
+        // A place that is certain already is not judged again. Otherwise `yes` replaces `may`, and the first `may`
+        // stays.
         const key = keyOfSpan(span);
         const verdict = byPlace.get(key)?.isCertain === true ? 'no' : judge(step, span, runner);
         if (verdict === 'yes' || (verdict === 'may' && !byPlace.has(key)))
@@ -110,7 +112,7 @@ function findInRun(
   return [...byPlace.values()];
 }
 
-/** The steps of a host with the word `hostvars`, in their own text or in the value of an alias. */
+/** The steps that `runner` may get to and that read `hostvars`, in their own text or in the value of an alias. */
 function listCandidates(
   { aliases }: ReaderSearch,
   run: PlayRun,
@@ -121,6 +123,7 @@ function listCandidates(
     sources
       .filter(({ text }) => text.includes(name))
       .flatMap((source) => findReaders(run, runner, name, source))
+      // A step with `isLoading`, such as the `hosts` of a play, is evaluated without a host.
       .filter((reader) => !reader.step.isLoading && maySee(reader, runner));
   const throughAliases = [...aliases].flatMap((alias) =>
     listReaders(alias).map(({ step }) => {
@@ -132,8 +135,9 @@ function listCandidates(
 }
 
 /**
- * Returns a function that says whether a place reads the variable of the host in question when `runner` runs the step.
- * Runners that are alike share its work.
+ * Returns a function that says whether the `hostvars` at `span` reads the variable of the host in question when
+ * `runner` runs the step: `yes`, `no`, or `may` if only a run decides. `sharing.share` computes one answer for all
+ * runners that are alike.
  */
 function createJudge(
   { host, name }: ReaderSearch,
@@ -144,9 +148,11 @@ function createJudge(
     oncePerObject((span: Span) =>
       sharing.share((runner): Verdict => {
         const read = readAt(span);
-        // Without `read`, the place reads another variable. Without `hostCode`, the text does not show of which host.
+        // Without `read`, the place reads another variable. `hostCode` is the expression for the host, such as
+        // `groups.db[0]`. If the text shows none, any host may be meant.
         if (read?.hostCode === undefined) return read ? 'may' : 'no';
-        // The template prints `yes` if the expression for the host gives the one in question.
+        // This template prints `yes` if `hostCode` gives the host in question. It is evaluated for each iteration of
+        // the task's loop.
         const test = templateAt(span, toHostTest(read.hostCode, read.loops, host));
         const verdicts = listRounds(step, runner).map(({ evaluate }) =>
           verdictOf(textOf(nodeOf(evaluate(test)))?.includes('yes')),

@@ -1,6 +1,6 @@
 /**
- * Warns of the values in the plays of `--playbook` that are not certain, as in "`port` may be overridden while the plays
- * run, on web1". Each warning sums up for many hosts and variables what `get` says for one.
+ * Warns of the values in the plays of `--playbook` that are not certain, as in "`port` may be overridden while the
+ * plays run, on web1". Each warning sums up for many hosts and variables what `get` says for one.
  *
  * A *gap* is a role or file that could not be read, and may therefore set any variable.
  */
@@ -38,39 +38,43 @@ export interface PlayView extends Outcome<ResolvedInventory> {
 /** No variable has this name, so a question about it finds only what may set any. */
 const anyName = '';
 
+/**
+ * Warns of four things: variables that Ansible's own hide, variables from plays that may not run on a host, gaps, and
+ * values that a run may override. Only the variables that pass `isUsed`, or that the user has `named`, count.
+ */
 export function warnOfUncertainty(
   plays: Plays,
   views: readonly PlayView[],
   { isUsed, named = [] }: UsedVariables,
 ): readonly Diagnostic[] {
-  const names = new Set<string>();
-  const hosts = new Set<string>();
+  const overridableNames = new Set<string>();
+  const affectedHosts = new Set<string>();
   const gaps = new Set(plays.project.gaps);
   for (const { scope, value: view } of views) {
-    const used = [...view.names.filter(isUsed), ...named];
+    const usedNames = [...view.names.filter(isUsed), ...named];
     for (const host of view.hosts) {
       const { above } = plays.listLayers(scope, host.host.name);
-      const isGiven = (name: string): boolean =>
+      const isExtraVar = (name: string): boolean =>
         above.some(({ kind, vars }) => kind === 'extra_vars' && findEntry(vars, name));
       // Nothing that was not read can override a value of `-e`.
-      if (used.length === 0 || !used.every(isGiven))
+      if (usedNames.length === 0 || !usedNames.every(isExtraVar))
         for (const gap of listGaps(scope.run, host.host.name)) gaps.add(gap);
-      for (const name of listDoubtful(plays, scope, host, { used, isUsed, gaps })) {
+      for (const name of listNamesToCheck(plays, scope, host, { usedNames, isUsed, gaps })) {
         const uncertainty = findUncertainty(plays, scope, host, name);
         for (const gap of uncertainty.gaps) gaps.add(gap);
         if (name === anyName || uncertainty.values.length === 0) continue;
-        names.add(name);
-        hosts.add(host.host.name);
+        overridableNames.add(name);
+        affectedHosts.add(host.host.name);
       }
     }
   }
   const hidden = [...new Set(views.flatMap((view) => view.hidden))].filter(isUsed);
-  const message = `${someNames([...names])} may be overridden while the plays run, on ${someNames([...hosts])}`;
+  const message = `${someNames([...overridableNames])} may be overridden while the plays run, on ${someNames([...affectedHosts])}`;
   return [
     ...(hidden.length === 0 ? [] : [warnOfOwnNames(hidden)]),
     ...findPossiblePlays(views, isUsed),
     ...warnOfGaps(gaps),
-    ...(names.size === 0 ? [] : [warnOfUncertainValue(message, explainHelp)]),
+    ...(overridableNames.size === 0 ? [] : [warnOfUncertainValue(message, explainHelp)]),
   ];
 }
 
@@ -79,7 +83,7 @@ function findPossiblePlays(
   views: readonly PlayView[],
   isUsed: (name: string) => boolean,
 ): readonly Diagnostic[] {
-  const all = views.flatMap(({ scope, value }) =>
+  const hostsInPlays = views.flatMap(({ scope, value }) =>
     value.hosts.map((host) => ({
       host,
       isCertain: scope.run.appliesTo(host.host.name) === 'yes',
@@ -87,14 +91,18 @@ function findPossiblePlays(
   );
   const names = new Set<string>();
   const hosts = new Set<string>();
-  for (const [hostName, inPlays] of groupedBy(all, ({ host }) => host.host.name)) {
+  for (const [hostName, inPlays] of groupedBy(hostsInPlays, ({ host }) => host.host.name)) {
     if (inPlays.every(({ isCertain }) => isCertain)) continue;
-    const seen = inPlays.flatMap(({ host, isCertain }) =>
+    const variablesInPlays = inPlays.flatMap(({ host, isCertain }) =>
       host.variables().flatMap(({ name }) => (isUsed(name) ? { name, isCertain } : [])),
     );
-    for (const [name, having] of groupedBy(seen, (variable) => variable.name)) {
+    for (const [name, playsWithName] of groupedBy(variablesInPlays, (variable) => variable.name)) {
       // The host has the variable for sure if all its plays have it, or one that certainly runs on it.
-      if (having.length === inPlays.length || having.some(({ isCertain }) => isCertain)) continue;
+      if (
+        playsWithName.length === inPlays.length ||
+        playsWithName.some(({ isCertain }) => isCertain)
+      )
+        continue;
       names.add(name);
       hosts.add(hostName);
     }
@@ -104,36 +112,40 @@ function findPossiblePlays(
 
 interface Interest {
   /** The variables that matter, as far as their names are known. */
-  readonly used: readonly string[];
+  readonly usedNames: readonly string[];
   readonly isUsed: (name: string) => boolean;
   /** The gaps that are known already. */
   readonly gaps: ReadonlySet<Gap>;
 }
 
 /**
- * The variables that matter and that something uncertain may set. If that may set any name and none matters, the result
- * has `anyName`, so that the caller still finds its gaps.
+ * The variables that matter, and that a place sets which only may apply. A gap or a computed name may set any of them.
+ * If no variable matters, the result then has `anyName`, so that the caller still finds the gaps.
  */
-function listDoubtful(
+function listNamesToCheck(
   plays: Plays,
   step: Step,
   host: ResolvedHost,
-  { used, isUsed, gaps }: Interest,
+  { usedNames, isUsed, gaps }: Interest,
 ): ReadonlySet<string> {
   const layers = listAllLayers(plays.listLayers(step, host.host.name));
-  // The layers (maps of variables) of the groups that the host only may join. Those with a `condition` only may apply
-  // too.
-  const joinable = [...(viewHost(step, host.host.name).viewJoinable()?.joins.keys() ?? [])];
-  const keys = listNamesIn([
+  // Two kinds of layers (maps of variables) only may apply: those with a `condition`, and those of the groups that
+  // `group_by` or `add_host` may have put the host into.
+  const layersOfPossibleGroups = [
+    ...(viewHost(step, host.host.name).viewJoinable()?.joins.keys() ?? []),
+  ];
+  const possiblySetNames = listNamesIn([
     ...layers.filter(({ condition }) => condition !== undefined),
-    ...joinable,
+    ...layersOfPossibleGroups,
   ]);
   const hasNewGap = layers.some(({ gap }) => gap !== undefined && !gaps.has(gap));
   const maySetAny =
-    hasNewGap || keys.some(isTemplated) || joinable.some(({ isUnread }) => isUnread);
-  const all = used.length > 0 ? used : [anyName];
+    hasNewGap ||
+    possiblySetNames.some(isTemplated) ||
+    layersOfPossibleGroups.some(({ isUnread }) => isUnread);
+  const namesIfAnyIsSet = usedNames.length > 0 ? usedNames : [anyName];
   return new Set([
-    ...keys.filter((key) => !isTemplated(key) && isUsed(key)),
-    ...(maySetAny ? all : []),
+    ...possiblySetNames.filter((key) => !isTemplated(key) && isUsed(key)),
+    ...(maySetAny ? namesIfAnyIsSet : []),
   ]);
 }

@@ -1,8 +1,13 @@
 /**
- * Gives the evaluator of templates the variables that a host has at a step of a play, for commands such as `explain` and
- * `get`. Each variable has its certain value, and notes on what only may replace it, such as "a play may set `port`".
+ * Gives the evaluator of templates the variables that a host has at a *step* of a play (a task, or the start of the
+ * play), for commands such as `explain` and `get`. Each variable has its certain value, and notes on what only may
+ * replace it:
  *
- * The values come from *layers*, the maps of variables that a play puts `below` and `above` those of the inventory.
+ *     vars: {port: 80}
+ *     tasks:
+ *       - set_fact: {port: 81}
+ *         when: probe.changed
+ *       - debug: {msg: "{{ port }}"}      # `port` is 80, with the note "a play may set `port`"
  */
 import { memo, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
@@ -44,23 +49,33 @@ import { viewVariable } from './view-variable.js';
 interface WholePlay {
   readonly plays: Plays;
   readonly notes: PlayNotes;
-  /** True to parse only the files that have the name of a variable. Otherwise the notes name each broken file of the play. */
+  /**
+   * True to parse only the files that have the name of a variable. Otherwise the notes name each broken file of the
+   * play.
+   */
   readonly readsFew: boolean;
 }
 
 /** A variable is looked up when a template first reads it. */
-export function variablesAtStep(step: Step, host: ResolvedHost, whole?: WholePlay): HostVariables {
+export function variablesAtStep(
+  step: Step,
+  host: ResolvedHost,
+  wholePlay?: WholePlay,
+): HostVariables {
   const hostName = host.host.name;
+  // The *layers* are the maps of variables that the play puts `below` and `above` those of the inventory.
   const layersOf = (name: string): ScopeLayers =>
-    whole ? playsOf(whole, name).listLayers(step, hostName) : listLayers(step, hostName, [name]);
+    wholePlay
+      ? playsOf(wholePlay, name).listLayers(step, hostName)
+      : listLayers(step, hostName, [name]);
   const get = oncePerKey(
     (name) =>
-      findParts(layersOf(name), name) ??
+      findPartlyKnown(layersOf(name), name) ??
       findValue(step, hostName, name, layersOf(name)) ??
       findInKeywords(step, hostName, name),
   );
-  const listNotes = whole
-    ? openNotes(step, hostName, whole)
+  const listNotes = wholePlay
+    ? openNotes(step, hostName, wholePlay)
     : (name: string) => noteSetter(step, hostName, name);
 
   return {
@@ -69,23 +84,27 @@ export function variablesAtStep(step: Step, host: ResolvedHost, whole?: WholePla
     facts: listGivenFacts(step),
     openFinder: finderAt(step),
     // The notes of the host's view are about its unread files, and are the same for any ordinary name, such as ''.
-    hasUnreadFiles: whole
+    hasUnreadFiles: wholePlay
       ? viewHost(step, hostName).listNotes('').length > 0
       : hasUnreadFiles(step, hostName),
+    // For explanations of where a value comes from. A single task has none.
     listLayers(name = '') {
-      const [view] = whole ? viewVariable(whole.plays, name, forTemplates).view(step, [host]) : [];
+      const [view] = wholePlay
+        ? viewVariable(wholePlay.plays, name, forTemplates).view(step, [host])
+        : [];
       return (view && variablesOfHost(view.resolved, view.host).listLayers?.()) ?? [];
     },
     listNotes(name) {
-      // After a task that may change `groups`, it has no value, so it needs a note only for such a task within the step.
+      // If an earlier task may have changed `groups`, it is unknown anyway. So it needs a note only if the step is the
+      // start of a play or role that has such a task.
       if (name === 'groups') return hasJoinsWithin(step) ? listNotes(name) : [];
-      return findParts(layersOf(name), name) ? [] : listNotes(name);
+      return findPartlyKnown(layersOf(name), name) ? [] : listNotes(name);
     },
   };
 }
 
 /** The list or map that a task has certainly set, if only some of its parts are unknown. */
-function findParts({ possible }: ScopeLayers, name: string): Node | undefined {
+function findPartlyKnown({ possible }: ScopeLayers, name: string): Node | undefined {
   const { result, hidesLower, combines } =
     possible.above.findLast(({ vars }) => findEntry(vars, name)) ?? {};
   // `hidesLower` marks a task that has certainly run, although its result is not known.
@@ -94,33 +113,39 @@ function findParts({ possible }: ScopeLayers, name: string): Node | undefined {
     : undefined;
 }
 
+/** The value that a keyword gives a variable, as `remote_user` does for `ansible_user`. */
 function findInKeywords(step: Step, host: string, name: string): Node | undefined {
   const value = readFromKeyword({ step, host }, name);
   return value && (nodeOf(value) ?? undecidedAt(step.node));
 }
 
-/** Gives one value for the whole playbook, and takes a map with its keys in another order for another value. */
+/**
+ * Adapts the plays in two ways. If they disagree about a value, what a task sets counts as only possible. And a map
+ * with its keys in another order counts as another value, since a template can see that order.
+ */
 function forTemplates(plays: Plays): Plays {
   return { ...asAgreeing(plays), countsKeyOrder: true };
 }
 
-const narrowed = oncePerObject((_plays: Plays) => new Map<string, Plays>());
+const narrowedPlays = oncePerObject((_plays: Plays) => new Map<string, Plays>());
 
 /** The plays from which the layers of a variable come. */
 function playsOf({ plays, readsFew }: WholePlay, name: string): Plays {
-  return memo(narrowed(plays), readsFew ? name : '', () =>
+  return memo(narrowedPlays(plays), readsFew ? name : '', () =>
     forTemplates(readsFew ? narrowTo(plays, [name]) : plays),
   );
 }
 
-/** Returns a function that gives the notes on a variable at the start of a play. They name the places that may set it. */
+/**
+ * Returns a function that gives the notes on a variable at the start of a play. They name the places that may set it.
+ */
 function openNotes(
   step: Step,
   host: string,
-  whole: WholePlay,
+  wholePlay: WholePlay,
 ): (name: string) => readonly ResultNote[] {
-  const ofPlay = whole.notes.inPlay((name) => {
-    const plays = playsOf(whole, name);
+  const ofPlay = wholePlay.notes.inPlay((name) => {
+    const plays = playsOf(wholePlay, name);
     const { below, above } = plays.listLayers(step, host);
     return findUncertaintyIn(
       plays,
@@ -134,16 +159,19 @@ function openNotes(
 
 /** The note on a variable at a single task. It names no place. */
 function noteSetter(step: Step, host: string, name: string): readonly ResultNote[] {
-  const isOpen =
+  const mayBeSetByPlay =
     name === 'groups' || name === 'group_names'
       ? listCreated(step.run.project).length > 0
       : readValue(step, host, name).kind !== 'known';
-  return isOpen ? [{ kind: 'setter', subject: name, text: `a play may set \`${name}\`` }] : [];
+  return mayBeSetByPlay
+    ? [{ kind: 'setter', subject: name, text: `a play may set \`${name}\`` }]
+    : [];
 }
 
 /**
- * Ansible's own variables, from `read`. Until a task has certainly changed `group_names`, it is left to the inventory, and
- * gets a note.
+ * Ansible's own (*magic*) variables, which `read` gives. It gives undefined for an ordinary name, and for one that the
+ * project replaces. Until a task has certainly changed `group_names`, that variable keeps its value from the inventory,
+ * and gets a note.
  */
 function toMagic(
   step: Step,
@@ -162,8 +190,8 @@ function toMagic(
 }
 
 /**
- * `hostvars` at a step, with what tasks have set before it. A value that only a run decides stays that of the inventory,
- * with its note.
+ * `hostvars` at a step, with what tasks have set before it. A value that only a run decides stays that of the
+ * inventory, with its note.
  */
 export function withWrites(inventory: TemplateInventory, step: Step): OtherVariables {
   const openFinder = finderAt(outsideRoles(step));
@@ -171,17 +199,21 @@ export function withWrites(inventory: TemplateInventory, step: Step): OtherVaria
   return {
     members,
     variablesOf(host) {
-      const listed = inventory.variablesOf(host);
-      const find = (name: string): Node | undefined => nodeOf(readOfHost({ step }, host, name));
+      const inInventory = inventory.variablesOf(host);
+      const findAtStep = (name: string): Node | undefined =>
+        nodeOf(readOfHost({ step }, host, name));
       return {
-        ...listed,
+        ...inInventory,
         ...toMagic(step, host, (name) => readMagicOfHost(step, host, name)),
         members,
         openFinder,
         facts: listGivenFacts(step),
-        get: (name) => find(name) ?? listed.get(name),
+        get: (name) => findAtStep(name) ?? inInventory.get(name),
         listNotes: (name) =>
-          listed.listNotes?.(name).filter(({ kind }) => kind !== 'setter' || !find(name)) ?? [],
+          // The note that a play may set the variable is dropped if its value at this step is known.
+          inInventory
+            .listNotes?.(name)
+            .filter(({ kind }) => kind !== 'setter' || !findAtStep(name)) ?? [],
       };
     },
   };

@@ -1,7 +1,13 @@
 /**
- * Finds steps in the run of a play. A *step* is one task as the interpreter comes to it, or the start of a play, role or
- * file. The functions say which steps a host gets to, and make up the steps that stand for a whole play. Code outside the
- * analysis gets the types and helpers of the interpreter through this file.
+ * Answers questions about the *steps* in the run of a play, such as which of them a host gets to. A step is a task, the
+ * start of a play, role or file, or the end of a play:
+ *
+ *     - hosts: web            # the start of the play
+ *       roles: [nginx]        # the start of the role, and a step for each of its tasks
+ *       tasks: [{ping: {}}]   # a task outside roles, and then the end of the play
+ *
+ * Code outside the analysis gets the types and helpers of the interpreter through this file. In it, `keep` is the
+ * interpreter's cache by object and key.
  */
 import { itemAt } from '../../base/data/arrays.js';
 import { memo, oncePerKey } from '../../base/data/memo.js';
@@ -57,8 +63,9 @@ export function endOf({ steps }: PlayRun): Step {
 }
 
 /**
- * Returns a function that gives those of the steps which a host may get to. The steps with the same *gate*, the innermost
- * play or include, have the same verdict, so one sample is judged for each. Hosts with the same verdicts share a list.
+ * Returns a function that gives those of the steps which a host may get to. That depends only on the *gate* of a step,
+ * the innermost play or include around it, so one sample step is judged for each gate. Hosts that pass the same gates
+ * share a list.
  */
 function openStepFilter(steps: readonly Step[]): (host: string) => readonly Step[] {
   const samples = new Map<Condition | undefined, Step>();
@@ -78,8 +85,8 @@ function gateOf({ scope }: Step): Condition | undefined {
 }
 
 /**
- * The tasks outside the roles of a play that do something on the host. Those that only set variables or include others are
- * left out.
+ * The tasks outside the roles of a play that do something on the host. Those that only set variables or include others
+ * are left out.
  */
 export function listWorkOutside(run: PlayRun, host: string): readonly Step[] {
   const isOutside = ({ use }: Step): boolean => use === undefined;
@@ -101,19 +108,23 @@ export function listInRole(role: Step, host: string): readonly Step[] {
 }
 
 /**
- * A made-up step that stands for all tasks of a play outside its roles. It certainly sees what is set before the first of
- * them that does something, and may see the rest. Without such tasks, the first task in a role takes that place.
+ * A made-up step that stands for all tasks of a play outside its roles. It certainly sees the variables that are set
+ * before the first of these tasks that does something on the host, and may see those that are set later. If there is no
+ * such task outside roles, the first one in a role counts.
  */
 export function startOf(run: PlayRun, host: string): Step {
   const { steps, interpreter } = run;
   const outside = listWorkOutside(run, host);
-  const isFirst = (step: Step): boolean =>
-    !step.isHandler && (isWork(step) || hasWork(step)) && mayReach(step, host);
-  const first = outside.find(({ isHandler }) => !isHandler) ?? steps.find(isFirst) ?? endOf(run);
+  const mayStartWork = (step: Step): boolean =>
+    !step.isHandler && (isWork(step) || isUnparsedFileWithWork(step)) && mayReach(step, host);
+  const first =
+    outside.find(({ isHandler }) => !isHandler) ?? steps.find(mayStartWork) ?? endOf(run);
   return interpreter.keep(outside, first, (): Step => {
     const start = itemAt(steps, 0);
-    const vars = combine(outside.map(listTaskVars));
-    const params = combine(outside.map((step) => [...step.scope.params, ...listOwnItems(step)]));
+    const vars = combineTaskVars(outside.map(listTaskVars));
+    const params = combineTaskVars(
+      outside.map((step) => [...step.scope.params, ...listOwnItems(step)]),
+    );
     // A step certainly sees what is set before its `time`, and may see what is set up to its `until`, the end of the
     // play.
     return { ...start, time: first.time, scope: { ...start.scope, vars, params } };
@@ -121,10 +132,10 @@ export function startOf(run: PlayRun, host: string): Step {
 }
 
 /**
- * Whether a step stands for a file that is not parsed yet, and has a task that does something. A line such as `-
- * ansible.builtin.copy:` spares parsing it.
+ * Whether a step stands for a file whose parsing is `postponed`, and that has a task which does something on a host. If
+ * its text has a line such as `- ansible.builtin.copy:`, the file need not be parsed.
  */
-function hasWork({ postponed, run }: Step): boolean {
+function isUnparsedFileWithWork({ postponed, run }: Step): boolean {
   const namesModule = (text: string): boolean =>
     /^[- ] [\w.]+\.(?!import_|include)\w+:/m.test(text);
   const { files } = run.project;
@@ -139,10 +150,10 @@ function hasWork({ postponed, run }: Step): boolean {
  * Joins the variables of several tasks. Those that only some of the tasks have count as possible. Items of loops that
  * differ between hosts are left out.
  */
-function combine(lists: readonly Scope['params'][]): readonly VarsSource[] {
+function combineTaskVars(lists: readonly Scope['params'][]): readonly VarsSource[] {
   // An item that differs between hosts has no `from`.
-  const all = lists.flat().filter((source) => 'from' in source);
-  return Array.from(groupedBy(all, ({ from }) => from).values(), (uses) => {
+  const sources = lists.flat().filter((source) => 'from' in source);
+  return Array.from(groupedBy(sources, ({ from }) => from).values(), (uses) => {
     const source = itemAt(uses, -1);
     return uses.length >= lists.length ? source : { ...source, condition: 'only there' };
   });
@@ -155,7 +166,10 @@ export function listRounds(step: Step, host: string): readonly Variables[] {
     : [variablesAt({ step, host })];
 }
 
-/** The files that a task such as `template` may name for a host. If it `isOpen`, it may name any other too. */
+/**
+ * The files that a task such as `template` may name for a host. With `isOpen`, its name has a template that is not
+ * known, so it may name any other file too.
+ */
 export function listNamedFiles(
   step: Step,
   host: string,
@@ -181,6 +195,7 @@ export function listStepsIn(run: PlayRun, path: string): readonly Step[] {
     }
     return index;
   });
+  // A postponed step stands for several files, so `listSteps` opens it, and the steps of the other files are dropped.
   return listSteps(byPath.get(path) ?? [], (source) => realPath(source.path) === path).filter(
     ({ kind, node }) => kind !== 'file' && realPath(node.source.path) === path,
   );

@@ -1,7 +1,11 @@
 /**
- * Finds the hosts of plays that a typed inventory does not list: the implicit `localhost`, and those from `add_host`. Such
- * a host gets only what `defaults` and `group_variables` put on its groups, and Ansible combines that by its own rules.
- * `lint` warns where it therefore lacks a variable, or has another value than a listed host.
+ * Finds the hosts of plays that a typed inventory does not list: the implicit `localhost`, and those from `add_host`.
+ *
+ *     - add_host: {name: new1, groups: web}      # `new1` is in the group of the tag `web`, but does not have the tag
+ *
+ * Such a host gets only what the inventory's options `defaults` and `group_variables` put on its groups, and Ansible
+ * combines that by its own rules. `lint` warns where it therefore lacks a variable, or has another value than a listed
+ * host.
  */
 import { textAt, type Span } from '../../base/source/source.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
@@ -27,6 +31,7 @@ interface Unlisted {
   readonly plays: readonly Play[];
 }
 
+/** A variable that an unlisted host lacks, or for which it has another value than a listed one. */
 export interface Difference {
   readonly name: string;
   readonly entry: Span;
@@ -40,37 +45,49 @@ export function listUnlisted(
   inventory: OpenInventory,
   resolved: ResolvedInventory,
 ): readonly Unlisted[] {
-  const all = [findLocalhost(project, inventory), ...listAdded(project, inventory, resolved)];
-  return all.filter(({ plays }) => plays.length > 0);
+  const candidates = [
+    findLocalhost(project, inventory),
+    ...listAdded(project, inventory, resolved),
+  ];
+  return candidates.filter(({ plays }) => plays.length > 0);
 }
 
-/** Compares a listed host that has only this tag with an unlisted one in its group. */
+/**
+ * Compares a listed host that has only this tag with an unlisted host in the group of the tag. Without a tag, both are
+ * only in `all`.
+ */
 export function listDifferences(
   inventory: OpenInventory,
   resolved: ResolvedInventory,
   tag: Tag | undefined,
 ): readonly Difference[] {
   const { ansible } = resolved.inventory;
-  const layers = listSharedLayers(
+  const layersOfListed = listSharedLayers(
     resolved.inventory,
     tag ? listWithIncluded(resolved.inventory, tag) : [],
   );
-  const ofGroups = listLayersOfAddedHost(inventory, tag ? [tagGroup(tag.name, ansible)] : []);
+  const layersOfUnlisted = listLayersOfAddedHost(
+    inventory,
+    tag ? [tagGroup(tag.name, ansible)] : [],
+  );
   const { mergesMaps } = inventory.readSettings(undefined);
-  return layers
+  return layersOfListed
     .flatMap(({ vars }) => vars.entries)
     .reverse()
     .flatMap((entry) => {
       const name = variableName(entry.key, ansible);
-      const listed = foldValue(layers, entry.key);
-      if (listed === undefined) return [];
-      const unlisted = foldValue(ofGroups, name);
-      // Without `group_variables`, any value that the unlisted host has is from `defaults`, and is meant for such hosts.
-      if (!ansible.groupVariables) return unlisted ? [] : { name, entry, hasOther: false };
+      const listedValue = foldValue(layersOfListed, entry.key);
+      if (listedValue === undefined) return [];
+      const unlistedValue = foldValue(layersOfUnlisted, name);
+      // Without `group_variables`, any value that the unlisted host has is from `defaults`, and is meant for such
+      // hosts.
+      if (!ansible.groupVariables) return unlistedValue ? [] : { name, entry, hasOther: false };
       // A missing value is left to the rule `ansible/not-on-group`. With `hash_behaviour=merge`, Ansible merges maps
       // itself.
-      if (unlisted === undefined || (unlisted.kind === 'map' && mergesMaps)) return [];
-      return keyOfValue(unlisted) === keyOfValue(listed) ? [] : { name, entry, hasOther: true };
+      if (unlistedValue === undefined || (unlistedValue.kind === 'map' && mergesMaps)) return [];
+      return keyOfValue(unlistedValue) === keyOfValue(listedValue)
+        ? []
+        : { name, entry, hasOther: true };
     });
 }
 
@@ -88,17 +105,18 @@ function findLocalhost(project: Project, inventory: OpenInventory): Unlisted {
   };
 }
 
-/** One for each tag whose group a task fills with new hosts. */
+/** One unlisted host for each `add_host` that puts new hosts into the group of a tag. */
 function listAdded(
   project: Project,
   inventory: OpenInventory,
   resolved: ResolvedInventory,
 ): readonly Unlisted[] {
   const byGroup = indexTagsByGroup(resolved.inventory);
-  const adds = (text: string): boolean => text.includes('add_host');
+  const mentionsAddHost = (text: string): boolean => text.includes('add_host');
+  // A scope is one role, or the tasks of a play outside its roles.
   return listDistinctScopes(project).flatMap((scope) =>
-    listTasks(project, scope, adds).flatMap((task) => {
-      const created = adds(task.action) ? readCreated(scope.play, task) : [];
+    listTasks(project, scope, mentionsAddHost).flatMap((task) => {
+      const created = mentionsAddHost(task.action) ? readCreated(scope.play, task) : [];
       // A task that adds a listed host to a group creates no new host.
       const mayBeListed =
         /inventory_hostname|play_hosts|\bgroups[.[]/.test(textAt(task.node)) ||
@@ -106,13 +124,13 @@ function listAdded(
           (added) =>
             added.kind === 'host' && inventory.listHosts().some((host) => canCreate(added, host)),
         );
-      const groups = created.flatMap(({ kind, patterns }) =>
+      const groupPatterns = created.flatMap(({ kind, patterns }) =>
         kind === 'group' && !mayBeListed ? patterns : [],
       );
-      return groups.flatMap((parts) => {
-        // The parts are the fixed texts around the templates in the name. Only a name without templates can be a tag's
-        // group.
-        const group = parts.join('*');
+      return groupPatterns.flatMap((fixedParts) => {
+        // A pattern lists the fixed texts around the templates in a name. Joined with `*`, a name with a template
+        // matches the group of no tag.
+        const group = fixedParts.join('*');
         const tag = byGroup.get(group);
         const plays = project.plays.filter(
           (play) => listTargets(play).includes(group) && runsBefore(project, scope.play, play),

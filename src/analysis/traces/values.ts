@@ -1,7 +1,12 @@
 /**
- * Questions about one host at one step of a play: the value of a variable, the groups that the host has joined, and the
- * *gaps*, which are the roles and files that could not be read. It also passes on the functions of the interpreter that
- * list the *layers* of a host, its maps of variables in the order of precedence.
+ * Answers questions about one host at one *step* of a play, which is a task or the start of a play or role: what value
+ * a variable has, which groups the host has joined, and which roles and files on its way could not be read.
+ *
+ *     vars: {port: 80}
+ *     tasks:
+ *       - set_fact: {port: 81}
+ *         when: probe.changed
+ *       - debug: {var: port}      # for `port`, `readValue` gives "80 or 81" here, and `findValue` gives 80
  */
 import { nowhere } from '../../base/source/source.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
@@ -44,15 +49,18 @@ export function viewHost(step: Step, host: string): HostView {
 }
 
 /**
- * The value as it is written, with an option for each thing that only may set it. The item of the loop of the task is
- * unknown.
+ * The value of a variable, with its templates not evaluated. If only a run decides which place sets it, the result has
+ * one option for each place. The item of the task's own loop is unknown.
  */
 export function readValue(step: Step, host: string, name: string): Value {
   const isItem = step.task !== undefined && listLoopVariables(step.task).includes(name);
   return isItem ? unknownValue('order', step.node) : read({ step, host }, name);
 }
 
-/** The value as it is written, if only the layers count that certainly apply. */
+/**
+ * The value of a variable from only the places that certainly set it, with its templates not evaluated. `layers` are
+ * the maps of variables that the play puts `below` and `above` the inventory, lowest first.
+ */
 export function findValue(
   step: Step,
   host: string,
@@ -64,14 +72,15 @@ export function findValue(
   // If the highest layer replaces the value, the inventory need not be asked.
   const winner = top?.combines === 'replace' ? findEntry(top.vars, name) : undefined;
   if (winner !== undefined) return winner.value;
-  const listed = layerOfInventory(step, host, name);
+  const inventoryLayer = layerOfInventory(step, host, name);
   return below.length + above.length === 0
-    ? listed.vars.entries[0]?.value
-    : foldValue([...below, listed, ...above], name);
+    ? inventoryLayer.vars.entries[0]?.value
+    : foldValue([...below, inventoryLayer, ...above], name);
 }
 
 /** The value of one variable in the inventory, as one layer. */
 export function layerOfInventory(step: Step, host: string, name: string): PlayLayer {
+  // What Ansible evaluates while it loads a play, such as `hosts`, has no host.
   const value = step.isLoading ? undefined : viewHost(step, host).get(name);
   const vars = mapAt(value ?? nowhere, value ? [[name, value]] : []);
   return { ...plainLayer('host', vars), combines: step.run.interpreter.layers.combines };
@@ -85,7 +94,7 @@ export function hasUnreadFiles(step: Step, host: string): boolean {
 /** No variable has this name. */
 const unusedName = '-';
 
-/** The roles and task files that cannot be read, and that the host may get to in a play. */
+/** The *gaps* of one play that the host may get to. A gap is a role or file that cannot be read. */
 export function listOwnGaps(
   { gaps }: { readonly gaps: readonly GapWrite[] },
   host: string,
@@ -94,11 +103,12 @@ export function listOwnGaps(
 }
 
 /**
- * The gaps that the host may get to in a play or an earlier one. If the user has named the playbooks, those that cannot be
- * read count too.
+ * The gaps that the host may get to in a play or an earlier one. If the user has named the playbooks, those that cannot
+ * be read count too.
  */
 export function listGaps(run: PlayRun, host: string): readonly Gap[] {
   const { project, keep } = run.interpreter;
+  // `keep` is a cache by object and key.
   const gaps = keep(run, listGaps, () => listGapsUpTo(run));
   // Without gaps in the plays, all hosts share one answer.
   return keep(gaps, gaps.length === 0 ? '' : host, () =>

@@ -1,4 +1,10 @@
-/** Which groups and hosts a source of an inventory may provide, judged by its text, so that nothing has to run. */
+/**
+ * Says which groups and hosts a source of an inventory may provide, judged by its text, so that nothing has to run:
+ *
+ *     an INI or YAML file with `web[01:02]`      its words, and `web01` and `web02`
+ *     `constructed` with `prefix: os`            no host, and any group that starts with `os_`
+ *     a script, or any other plugin              any name
+ */
 import { once } from '../../base/data/memo.js';
 import type { Source } from '../../base/source/source.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
@@ -12,6 +18,7 @@ import { itemsAt, stringAt } from '../playbooks/fields.js';
 import { isTemplated } from '../jinja/name-pattern.js';
 import { parseQuietly } from '../playbooks/read-yaml.js';
 
+/** `kind` is `group_vars` for the name of a group, and `host_vars` for that of a host. */
 export interface SourceNames {
   /** Whether the file contains the name outside comments. A source with hosts also has `all`. */
   mentions(kind: VarsKind, name: string): boolean;
@@ -62,14 +69,18 @@ function toGroupName(name: string): string {
 
 /** The words of a file outside comments, with the hosts of ranges such as `web[01:20]`. */
 function listWords({ path, text }: Source): ReadonlySet<string> {
+  // A comment is a line that starts with `;`, or follows a `#` at the start of a word.
   const code = text.replace(/^[ \t]*;.*|(?<=^|\s)#.*/gm, '');
   const words = new Set(code.match(/[\p{L}\w.-]+/gu));
   // Ansible may replace the characters that a group's name must not have.
   for (const word of [...words]) words.add(word.replace(/\W/g, '_'));
+  // In TOML, a dot separates names, as in `[web.hosts]`.
   if (path.endsWith('.toml')) for (const word of code.split(/[^\w-]+/)) words.add(word);
   let expanded = 0;
   for (const token of new Set(code.match(/[\w.[\]:-]+/g))) {
-    if (!/\[\w{1,8}:\w{1,8}[:\]]/.test(token) || expanded > maxWords) continue;
+    const hasRange = /\[\w{1,8}:\w{1,8}[:\]]/.test(token);
+    if (!hasRange || expanded > maxWords) continue;
+    // A port, or the colon after a key of YAML, is not part of the name.
     const hosts = expandRange(token.replace(/:\d*$/, ''));
     if (!hosts.ok) continue;
     for (const host of hosts.value) words.add(host);

@@ -31,7 +31,10 @@ export type PlaybookChoice = Pick<PlaybookOptions, 'playbooks' | 'playbookDir'> 
   Pick<VarsUseOptions, 'opened'> &
   Pick<LintedFiles, 'shownFolder'>;
 
-/** Opens the whole project as `use`, and the playbooks that the user has named, or else all, as `named`. */
+/**
+ * Opens the project twice. `use` has all its playbooks, and finds what uses a variables file. `named` has only the
+ * playbooks of `--playbook`, or all if there are none.
+ */
 export function openLintedProject(
   files: Files,
   inventories: readonly string[],
@@ -58,29 +61,36 @@ export function openProjectRules(
   const project = openLintedProject(files, inventories, options);
   // The decrypted `group_vars` and `host_vars` by their paths. `decrypt` fills it before the rules run.
   const decrypted = new Map<string, VarsFile>();
-  const open: ProjectRules['openInputs'] = ({ loaded, resolved }, merged) => {
+  // Prepares the inputs of the rules for one inventory. `merged` is that inventory with the other sources of
+  // `ansible.cfg`.
+  const openInputsOf: ProjectRules['openInputs'] = ({ loaded, resolved }, merged) => {
     const inventory = merged ?? openTyped(files, loaded, { whole: resolved });
     for (const [path, file] of decrypted) memo(inventory.varsFiles, path, () => file);
-    const included = loaded.workspace.documents.slice(1).map(({ source }) => source.path);
+    const includedFiles = loaded.workspace.documents.slice(1).map(({ source }) => source.path);
     // For this inventory, the others of the project count as other environments. Its included files do not.
-    const hasOthers = inventories.length > 1 || included.length > 0;
-    const use = hasOthers ? project.use.narrowTo(inventory.path, included) : project.use;
+    const hasOthers = inventories.length > 1 || includedFiles.length > 0;
+    const use = hasOthers ? project.use.narrowTo(inventory.path, includedFiles) : project.use;
     // Several inventories share a project, but each adds its own services to it as plays.
     const services = listServices(inventory);
-    const whole = withServices(use.project, services);
+    const projectWithServices = withServices(use.project, services);
     return openInputs(inventory, inventory.select(everything).value, {
       ...project,
-      use: { ...use, project: whole },
-      named: project.named === use.project ? whole : withServices(project.named, services),
+      use: { ...use, project: projectWithServices },
+      named:
+        project.named === use.project ? projectWithServices : withServices(project.named, services),
     });
   };
   return {
     levels: readConfiguredLevels(system),
     findTarget: findPossibleTargets(project.use),
     mayFill: findFilledGroups(project.use),
-    openInputs: open,
+    openInputs: openInputsOf,
+    // Decrypts the `group_vars` and `host_vars` of all hosts. `withoutText` keeps the plain text out of excerpts, and
+    // `matchCopies` lets a secret compare as equal to the same one in a `!vault` value of the inventory.
     async decrypt(resolution, keyring) {
-      const layers = resolution.valid ? open(withDisabledHosts(resolution)).files.listLayers() : [];
+      const layers = resolution.valid
+        ? openInputsOf(withDisabledHosts(resolution)).files.listLayers()
+        : [];
       const matchCopies = openVaultCopies(resolution.resolved.inventory, keyring);
       for (const file of layers.filter(isFileLayer)) {
         const { path } = file.vars.source;
@@ -105,10 +115,10 @@ export function openProjectsOf(
   const { system } = files;
   const identify = (path: string): string =>
     `${workTreeOf(system, dirname(path)) ?? ''}\n${findNearestConfig(system, path) ?? ''}`;
-  const members = groupedBy(inventories, identify);
+  const inventoriesByProject = groupedBy(inventories, identify);
   const projects = new Map<string, ProjectRules>();
   return (path) =>
     memo(projects, identify(path), (key) =>
-      openProjectRules(files, members.get(key) ?? [path], options),
+      openProjectRules(files, inventoriesByProject.get(key) ?? [path], options),
     );
 }

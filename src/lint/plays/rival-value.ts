@@ -1,6 +1,11 @@
 /**
- * Finds the value of a play or role that certainly replaces a value of the inventory. A value that is equal, or that is
- * built from the variable of the same name, does not count, since nothing is lost to it.
+ * Finds the value of a play or role that certainly replaces a value of the inventory:
+ *
+ *     port: 8080            # group_vars/web.yml
+ *     vars: {port: 80}      # a play for `web`, whose tasks therefore never see 8080
+ *
+ * A value that is equal, or that is built from the variable of the same name, does not count, since nothing is lost to
+ * it.
  */
 import { listWinners } from '../../ansible/layers/fold.js';
 import type { PlayLayer } from '../../analysis/traces/values.js';
@@ -33,24 +38,27 @@ export function findRival(
   { name, layer, entry }: Variable,
   combines: NonNullable<Layer['combines']>,
 ): Rival | undefined {
-  // The value of the inventory becomes a layer of its own, below the maps that certainly set the name. `combines` is the
-  // `hash_behaviour`: under `merge`, that value may be among the winners too.
+  // The value of the inventory becomes a map of its own, below the maps that certainly set the name. `combines` is the
+  // `hash_behaviour`: under `merge`, several maps make up the value, and that of the inventory may be among these
+  // winners.
   const vars = { ...layer.vars, entries: [{ ...entry, key: name }] };
   const ofInventory: Layer = { ...layer, vars, combines };
   const setters = above.flatMap((source) => {
     const written = findEntry(source.vars, name);
     return written ? { ...source, combines, written } : [];
   });
-  const certain = setters.filter(({ condition }) => condition === undefined);
-  const winners = listWinners([ofInventory, ...certain], name).map((winner) => winner.layer);
-  const index = setters.findIndex((setter) => setter === winners.at(-1));
-  const top = setters[index];
-  const rule = top && winningKinds[top.kind];
-  if (top === undefined || rule === undefined || winners.includes(ofInventory)) return undefined;
+  // A map with a `condition` only may apply.
+  const certainSetters = setters.filter(({ condition }) => condition === undefined);
+  const winners = listWinners([ofInventory, ...certainSetters], name).map((winner) => winner.layer);
+  const topIndex = setters.findIndex((setter) => setter === winners.at(-1));
+  const topWinner = setters[topIndex];
+  const rule = topWinner && winningKinds[topWinner.kind];
+  if (topWinner === undefined || rule === undefined || winners.includes(ofInventory))
+    return undefined;
   // Nothing is lost if the winner, or a conditional map above it, reads the variable or may have the same value.
-  const keepsValue = ({ written: { value } }: typeof top): boolean =>
+  const keepsValue = ({ written: { value } }: typeof topWinner): boolean =>
     textAt(value).split(/\W+/).includes(name) || mayBeEqual(value, entry.value);
-  return setters.slice(index).some(keepsValue) ? undefined : { winner: top.written, rule };
+  return setters.slice(topIndex).some(keepsValue) ? undefined : { winner: topWinner.written, rule };
 }
 
 /**

@@ -1,7 +1,13 @@
 /**
- * Finds the values of an INI inventory that lose a part of their text. Ansible splits a host's line as a shell
- * does, which drops backslashes, quotes and all that follows a `#`. Below `[group:vars]`, it reads a quoted
- * value as a string of Python, in which `\t` is a tab.
+ * Finds the values of an INI inventory that lose a part of their text. Ansible splits a host's line as a shell does,
+ * and below `[group:vars]` it reads a quoted value as a string of Python:
+ *
+ *     web1 password=ab#cd        gives `ab`, since `#` starts a comment
+ *     web1 home=C:\Users\bob     gives `C:Usersbob`
+ *     web1 names=['a','b']       gives `[a,b]`
+ *     [web:vars]
+ *     folder="C:\temp"           has a tab in place of `\t`
+ *
  * An escape that a shell would need, such as `\$`, is taken as meant. So is a comment after a host.
  */
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -64,8 +70,8 @@ function findCutText({ source, valueEnd }: Item): CutText | undefined {
 }
 
 /**
- * Whether the text after `#` was meant as part of the value, as in `password=ab#cd`. False for a comment that only lacks its
- * space, and for a variable that is commented out.
+ * Whether the text after `#` was meant as part of the value, as in `password=ab#cd`. False for a comment that only
+ * lacks its space, and for a variable that is commented out.
  */
 function isPartOfValue(item: Item, { tail, rest }: CutText): boolean {
   const { key = '' } = item;
@@ -73,6 +79,7 @@ function isPartOfValue(item: Item, { tail, rest }: CutText): boolean {
   if (endsWithQuote) return false;
   // The name is that of a secret, which may well have a `#`. Only a lone `#` with prose after it is a comment.
   if (classifyName(key) !== undefined) return rest !== 'prose' || tail !== '#';
+  // A comment of several words, or a variable that is commented out, as in `a=1#b=2`.
   if (rest === 'prose' || /^#+[a-z]\w*=/.test(tail)) return false;
   // An address or a port has no `#`, so only the variables after it can be missed.
   return !/^ansible_(?:ssh_)?(?:host|port)$/.test(key) || (rest === 'variables' && tail !== '#');
@@ -89,9 +96,11 @@ function describeCut(value: string, { tail, rest }: CutText): Loss {
 
 /** Reports a host such as `rack#2`, whose name ends at the `#`. */
 function reportCutName(line: Item, { tail, rest }: CutText): readonly Foldable[] {
-  const isName = rest === 'variables' ? /^#[\w.-]+$/ : /^#\d[\w-]*$/;
+  // Any word counts if variables follow, as in `web#a port=1`. Otherwise only a number does, since `web#old` may well
+  // be a comment.
+  const endOfName = rest === 'variables' ? /^#[\w.-]+$/ : /^#\d[\w-]*$/;
   const { key = '' } = line;
-  if (rest === 'prose' || !isName.test(tail) || key.includes('=')) return [];
+  if (rest === 'prose' || !endOfName.test(tail) || key.includes('=')) return [];
   const message = `the host is named \`${key}\`, because \`#\` starts a comment${rest === 'variables' ? ', and its variables are lost' : ''}`;
   const help = `write \`${quoteForShell(key + tail)}\`, or choose a name without \`#\``;
   const forGate = {
@@ -109,6 +118,7 @@ const windowsPath = /^(?:[A-Za-z]:\\(?!\\)|\\\\[\w.-]+\\(?!\\))/;
 /** A path whose last backslash escapes the space before the next variable. */
 const swallowedVariable = /(?<=\\) (?=\w+=)/;
 
+/** Finds a backslash that was meant as text, as in `C:\Users`, `^\d+$` or `"\\server\share"`. */
 function findLostBackslash(value: string): Loss | undefined {
   if (!value.includes('\\')) return undefined;
   const remedy = 'put the value in single quotes';
@@ -130,7 +140,9 @@ function findLostBackslash(value: string): Loss | undefined {
   };
 }
 
-/** Reads a word as a shell does, but keeps the backslashes that were meant as text. Undefined if a quote is not closed. */
+/**
+ * Reads a word as a shell does, but keeps the backslashes that were meant as text. Undefined if a quote is not closed.
+ */
 function readKeepingBackslashes(word: string): string | undefined {
   const doubled = word.replace(quotedOrEscaped, (piece) =>
     needlessEscape.test(piece) ? `\\${piece}` : piece,
@@ -141,6 +153,7 @@ function readKeepingBackslashes(word: string): string | undefined {
 /** Finds a list, map or template whose strings become bare words, as in `['a','b']`. */
 function findLostQuotes(value: string): Loss | undefined {
   const isInBrackets = /^[[{].*[\]}]$/s.test(value);
+  // A quote where an item, key or argument starts, as in `['a` or `default('a`.
   const hasString = /[[{(,:=~]["']/.test(value);
   if (!isInBrackets || !hasString) return undefined;
   // Nothing is reported if a quote survives the splitting, or if the value cannot be split.
@@ -164,23 +177,24 @@ function findOddSpace(value: string): Loss | undefined {
 }
 
 /**
- * Finds a quoted value below `[group:vars]` in which Python reads an escape, as in `"C:\temp"`. Other text may well have
- * `\n` or `\t` on purpose, but a path of Windows, an account or a password does not.
+ * Finds a quoted value below `[group:vars]` in which Python reads an escape, as in `"C:\temp"`. Other text may well
+ * have `\n` or `\t` on purpose, but a path of Windows, an account or a password does not.
  */
 function findEscapeInString(item: Item): Loss | undefined {
   const { key = '' } = item;
   const [, , text = ''] = /^(["'])([^"']*)\1$/.exec(writtenValue(item)) ?? [];
   const escapes = text.match(/\\./g);
   if (escapes === null) return undefined;
-  const isLiteral =
+  // The last pattern matches an account such as `CORP\tom`.
+  const meansNoEscape =
     windowsPath.test(text) ||
     classifyName(key) === 'secret' ||
     (/user|account|login|owner|admin|group/i.test(key) && /^[\w. -]+\\[\w. $-]+$/.test(text));
   // The letters after a backslash that count as a mistake. `\a`, `\b`, `\f` and `\v` are hardly ever meant.
-  const changed = isLiteral ? /[abfnrtvxuUN0-7]/ : /[abfv]/;
+  const mistakenEscape = meansNoEscape ? /[abfnrtvxuUN0-7]/ : /[abfv]/;
   // In `\\server\share`, Python reads the first two backslashes as one.
   const isShare = windowsPath.test(text) && text.startsWith('\\');
-  if (!isShare && !escapes.some((escape) => changed.test(escape))) return undefined;
+  if (!isShare && !escapes.some((escape) => mistakenEscape.test(escape))) return undefined;
   return {
     problem: 'is read as a string of Python, in which a backslash starts an escape',
     remedy: 'remove the quotes',
