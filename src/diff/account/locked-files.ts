@@ -1,4 +1,7 @@
-/** Turns the warnings on encrypted files without a password into doubts, so that a review names these files once. */
+/**
+ * Lets a review name each encrypted file once for which no password was given. The analysis warns of such files in
+ * several ways. This file turns those warnings into *doubts*, the entries of a review for what could not be checked.
+ */
 import { lacksPassword } from '../../analysis/answer-model/missing-values.js';
 import { listEncryptedOf } from '../../analysis/playbooks/gap-messages.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -11,24 +14,28 @@ import type { Doubt } from '../model/comparison.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { movePath } from '../sides/move-path.js';
 
-/** Empty for any other warning, also for a password that does not fit. */
+/**
+ * A doubt for each encrypted file that the warning asks a password for. Empty for any other warning, and for a password
+ * that does not fit.
+ */
 export function listLockedFiles(
   system: System,
   warning: Diagnostic,
   sides: Both<PlaySide> | undefined,
 ): readonly Doubt[] {
+  // A warning is either about one file of variables, or about several files that the plays could not read.
   const places = lacksPassword(warning) ? [warning] : listEncryptedOf(warning);
   return places.map(({ span }) => doubtVault(system, toNewSide(span.source.path, sides)));
 }
 
-/** Of two copies of a project, the newer one gives the name. */
+/** If the sides are two copies of a project, turns a path in the old copy into the same path in the new one. */
 function toNewSide(path: string, sides: Both<PlaySide> | undefined): string {
   return !sides || isWithin(sides.new.root, path)
     ? path
     : movePath(path, sides.old.root, sides.new.root);
 }
 
-/** A file has one name, however many links lead to it. */
+/** The doubt for one encrypted file. It has the real path, so that several links to the file give one name. */
 export function doubtVault(system: System, path: string): Doubt {
   const read = system.readFile(path, gitCryptHeader.length);
   const name = displayName(system, system.realPath(path));

@@ -23,15 +23,15 @@ import { withMissingSources } from '../sides/complete-pair.js';
 import { systemOf } from '../sides/side.js';
 
 /**
- * Whether a folder may be a skeleton: both revisions lack all the sources that its `ansible.cfg` names, although Git would
- * track them and they are in no submodule. An `ansible.cfg` that is in use, or that the user names, belongs to a real
- * run.
+ * Whether the folder of an inventory may be a skeleton: both revisions lack all the sources that its `ansible.cfg`
+ * names, although Git would track them and they are in no submodule.
  */
 export function mayBeSkeleton({ analysis }: Machine, pair: InventoryPair): boolean {
   const { environment, isRequired } = pair.member;
   const { origin, config, sources } = environment;
   const { repository } = pair.new;
   if (origin !== 'configured' || config === undefined || repository === undefined) return false;
+  // An inventory that the user names (`isRequired`), or whose `ansible.cfg` is the one in use, belongs to a real run.
   if (!isAbsent(pair) || isRequired === true || config === analysis.files.config().file?.path)
     return false;
   const isNowhere = (source: string): boolean =>
@@ -44,31 +44,31 @@ export function mayBeSkeleton({ analysis }: Machine, pair: InventoryPair): boole
 }
 
 /**
- * The changed files that the folder's settings, variables or playbooks reach, and that none of the `others`
- * environments is known to use (*claims*). If there are any, the folder is compared after all.
+ * The changed files that only the skeleton uses, through its settings, variables or playbooks. If there are any, the
+ * folder is compared after all. `otherInventories` say which changed files each other inventory is known to use.
  */
 export function listLoneEdits(
   { system }: Machine,
   pair: InventoryPair,
-  others: readonly FileCoverage[],
+  otherInventories: readonly FileCoverage[],
 ): readonly string[] {
-  const claimed = listClaimed(others);
-  const unclaimed = pair.changed.filter((path) => !claimed.has(path));
-  if (unclaimed.length === 0) return [];
+  const usedByOthers = listClaimed(otherInventories);
+  const candidates = pair.changed.filter((path) => !usedByOthers.has(path));
+  if (candidates.length === 0) return [];
   // The environment that the folder would have, if its inventory existed.
   const environment = pair.expected.new;
-  const affected = affectedEnvironments(pair.new.analysis.files, [environment], unclaimed, {
+  const affected = affectedEnvironments(pair.new.analysis.files, [environment], candidates, {
     machine: system,
   });
   // The files that would affect that inventory itself, such as its `group_vars`.
-  const causes = new Set(affected.get(environment)?.map(({ file }) => file));
-  const completed = withMissingSources(pair);
+  const inventoryFiles = new Set(affected.get(environment)?.map(({ file }) => file));
+  const asIfExisting = withMissingSources(pair);
   // The other files count if its plays use them. One test for all files usually spares the tests for each.
-  const areReached = reachesEnvironment(system, completed, unclaimed);
-  return unclaimed.filter(
+  const playsUseAny = reachesEnvironment(system, asIfExisting, candidates);
+  return candidates.filter(
     (path) =>
-      causes.has(displayName(system, path)) ||
-      (areReached && reachesEnvironment(system, completed, [path])),
+      inventoryFiles.has(displayName(system, path)) ||
+      (playsUseAny && reachesEnvironment(system, asIfExisting, [path])),
   );
 }
 

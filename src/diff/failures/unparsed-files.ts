@@ -19,8 +19,9 @@ import type { LoadFailure } from '../model/comparison.js';
 import type { EditedFile } from '../tasks/reach/edits.js';
 import type { Project } from '../../analysis/playbooks/model.js';
 
-/** A file that Ansible parses, and the kind of content that it must have. */
+/** A file that Ansible parses, with its real path on each side and the hosts that it may reach. */
 interface FileToParse extends Pick<EditedFile, 'paths' | 'listHosts'> {
+  /** What it must hold: a `map` of variables, any `data` but a plain text, or any valid `yaml`. */
   readonly expected: Expected;
 }
 
@@ -30,17 +31,18 @@ export function listUnparsed(
 ): readonly LoadFailure[] {
   const side = sides.new;
   const project = side.project();
-  // The files to check come from three lists. A later entry for the same path replaces an earlier one.
+  // First collect the files to check, from three lists. A later entry for the same path replaces an earlier one.
   const byPath = new Map<string, FileToParse>();
   const add = (file: FileToParse): unknown => byPath.set(file.paths.new, file);
-  // No play uses a playbook that cannot be read, so it need not be among the edited files.
+  // 1. The invalid playbooks. No play uses a playbook that cannot be read, so `edited` may lack it. `identify` gives
+  // the path of a file below the root.
   for (const path of listInvalidPlaybooks(side))
     add({
       expected: 'yaml',
       paths: { old: resolve(sides.old.root, side.identify(path)), new: path },
       listHosts: () => [],
     });
-  // The unreadable files of `group_vars` and `host_vars`. If a link leads to one, the edited files may lack it too.
+  // 2. The unreadable files of `group_vars` and `host_vars`. `edited` may lack one to which a link leads.
   for (const [path, file] of side.inventory.varsFiles) {
     if (file.unread === undefined || file.isEncrypted) continue;
     const paths = {
@@ -49,21 +51,23 @@ export function listUnparsed(
     };
     add({ expected: 'map', paths, listHosts: () => listReachedHosts(side, side.plays(), [file]) });
   }
+  // 3. The edited files.
   for (const file of edited) {
     const path = file.paths.new;
     if (!isParsed(file) || !project.files.admits(path)) continue;
-    // The files of groups and hosts must be a `map`. Other files of variables may hold any `data` but a plain text, and
-    // the remaining files any valid `yaml`.
+    // Only the files in `group_vars` and `host_vars` must be maps. Another file of variables may be a list that a
+    // lookup reads.
     const isOfGroupOrHost = byPath.get(path)?.expected === 'map' || findVarsParent(project, path);
-    const ofVariables = isOfGroupOrHost ? 'map' : 'data';
-    add({ ...file, expected: file.kind === 'variables' ? ofVariables : 'yaml' });
+    const expectedOfVariables = isOfGroupOrHost ? 'map' : 'data';
+    add({ ...file, expected: file.kind === 'variables' ? expectedOfVariables : 'yaml' });
   }
+  // Then report each file that has a fault now, and had none before.
   return [...byPath.values()].flatMap(({ expected, paths, listHosts }) => {
     const fault = findLoadFault(side.files, paths.new, expected);
     if (fault === undefined) return [];
-    const isOld =
+    const failedBefore =
       paths.old !== '' && findLoadFault(sides.old.files, paths.old, expected) !== undefined;
-    if (isOld || (expected === 'data' && isRefusedWithPlaybook(project, fault))) return [];
+    if (failedBefore || (expected === 'data' && isRefusedWithPlaybook(project, fault))) return [];
     const { span, reason: message } = fault;
     return {
       name: span.source.name,
@@ -83,6 +87,7 @@ export function listInvalidPlaybooks(side: PlaySide): readonly string[] {
     );
 }
 
+/** Whether Ansible parses the file as YAML on the new side. It does not parse `content`, such as a template. */
 function isParsed({ kind, paths, role }: EditedFile): boolean {
   if (kind === 'content' || kind === 'settings' || paths.new === '') return false;
   // The folders of a role may also hold notes and backups.

@@ -1,10 +1,11 @@
 /**
- * Decides which arguments and keywords of a call are compared, and finds the values in which two calls differ. A *call*
- * is one use of a module on one host; the start of a play is one too, with the module `play`. The name of a task, its
- * place and the spelling of its values are ignored.
+ * Decides which arguments and keywords of a task are compared, and finds the values in which its old and new call
+ * differ. A *call* is one use of a module on one host; the start of a play is one too, with the module `play`. The name
+ * of a task, its place and the spelling of its values are ignored: `command: ls` equals `command: {cmd: ls}`, and
+ * `become: yes` equals `become: "yes"`.
  *
- * An `Argument` is a map, a list or a *leaf*. A leaf is a list of *segments*: known texts and values, and parts that
- * only a run knows.
+ * An `Argument` is a map, a list or a *leaf*. A leaf is a scalar as a list of *segments*: known texts and values, and
+ * parts that only a run knows. `Digests` turns a leaf into a text that is equal for equal leaves.
  */
 import { gathersOnlyIfAsked } from '../../analysis/catalog/implicit-calls.js';
 import type { Call } from '../../analysis/catalog/model.js';
@@ -34,7 +35,7 @@ export const partsOfCall = oncePerObject(
     if (module === 'play' && !call.args.has('gather_facts') && gathersOnlyIfAsked(call.step))
       args.set('gather_facts', textArgument('false'));
     for (const [key, value] of call.args) {
-      // The content of a file is compared, wherever it comes from.
+      // If the call writes a file, the content of that file is compared instead, wherever it comes from.
       if (files.length > 0 && (key === 'src' || key === 'content')) continue;
       // The `become` of a play is compared in its tasks, and to gather facts is the default.
       if (
@@ -43,6 +44,7 @@ export const partsOfCall = oncePerObject(
       )
         continue;
       const segments = segmentsOf(value);
+      // `_raw_params` is the free form of a command.
       if (takesCommand(module) && /^(?:_raw_params|cmd)$/.test(key))
         args.set(
           'cmd',
@@ -73,8 +75,9 @@ function withoutLastNewline(segments: readonly Segment[]): readonly Segment[] {
 }
 
 /**
- * The name of the module without its collection. If the call stands for a role or file that was not read, its name
- * follows, as in `role nginx`. That name may be a template, so its spaces and the spelling of its facts are ignored.
+ * The name of the module without its collection, and with `systemd` for its alias `systemd_service`. A call with a
+ * `gap` stands for a role or file that was not read, whose name then follows, as in `role nginx`. That name may be a
+ * template, so its spaces and the spelling of its facts are ignored.
  */
 export function moduleOf({ module, gap }: Call): string {
   return gap
@@ -116,6 +119,10 @@ export interface PartChange extends Both<Argument | undefined> {
   readonly isKeyword: boolean;
 }
 
+/**
+ * The differences in the arguments, and then those in the keywords. A list that only changes its order is one
+ * difference.
+ */
 export function listChangedParts(digests: Digests, calls: Both<Call>): readonly PartChange[] {
   const usesKeyValueSyntax = [calls.old, calls.new].some(
     ({ step: { task } }) => task && findModule(task.node)?.value.kind !== 'map',
@@ -126,10 +133,12 @@ export function listChangedParts(digests: Digests, calls: Both<Call>): readonly 
     if (types[0] === types[1]) return texts.old === texts.new;
     // A text equals the boolean that it spells, as `"yes"` does `true`, in an option that takes booleans. It equals the
     // number that it spells in a keyword, and if either task is written as `key=value`, where every value is a text.
-    const isConverted = types.includes('boolean')
+    const isTextConverted = types.includes('boolean')
       ? takesBoolean(calls.new, change)
       : usesKeyValueSyntax || change.isKeyword;
-    return isConverted && types.includes('text') && spellingOf(texts.old) === spellingOf(texts.new);
+    return (
+      isTextConverted && types.includes('text') && spellingOf(texts.old) === spellingOf(texts.new)
+    );
   };
   const compare = (change: PartChange): readonly PartChange[] => {
     const { old, new: current, keys } = change;
@@ -163,24 +172,24 @@ export function listChangedParts(digests: Digests, calls: Both<Call>): readonly 
   });
 }
 
-/**
- * Whether the keys lead to an option or keyword for which Ansible takes `"yes"` as `true`. The arguments of
- * a missing role and of `add_host` are variables, so they never count. A nested key counts only below a
- * keyword such as `module_defaults`, whose map holds options.
- */
+/** Whether the keys lead to an option or keyword for which Ansible takes `"yes"` as `true`. */
 function takesBoolean({ module, gap }: Call, { keys, isKeyword }: PartChange): boolean {
-  const [key = '', inner] = keys;
-  if (inner !== undefined)
+  const [key = '', nestedKey] = keys;
+  // A nested key counts only below a keyword such as `module_defaults`, whose map holds options. The maps of
+  // `environment` and of `ansible_*` variables hold none.
+  if (nestedKey !== undefined)
     return (
       isKeyword &&
       keys.length === 2 &&
       !/^(?:environment$|ansible_)/.test(key) &&
-      isBooleanOption(inner)
+      isBooleanOption(nestedKey)
     );
   if (isKeyword || module === 'play') return isBooleanKeyword(key);
+  // The arguments of a missing role and of `add_host` are variables, and no options.
   return gap === undefined && module !== 'add_host' && isBooleanOption(key);
 }
 
+/** The type of a leaf that is a single known value, as `{{ port }}` may be. Any other leaf is a text. */
 export function typeOfLeaf([only, second]: readonly Segment[]):
   | 'text'
   | 'number'
@@ -200,9 +209,10 @@ const stringOrVariable =
   /('[^']*'|"[^"]*")|(?<![\w.]|\| ?|\bis (?:not )?)(?!(?:and|or|not|in|is|if|else|[Tt]rue|[Ff]alse|[Nn]one)\b)[A-Za-z_]\w*\b(?!\()/g;
 
 /**
- * Returns a key for the code of those conditions of an `assert` that are decided without a run. Their values are only
- * `true` or `false`, which would hide an edit. The key ignores the names of variables, and whether `and` or a list
- * joins the conditions.
+ * Returns a key for the code of those conditions of an `assert` that are decided without a run (`holds` is set). Their
+ * values are only `true` or `false`, which would hide an edit. The key ignores the names of variables, the way in which
+ * keys are written, spaces, quotes, parentheses, and whether `and` or a list joins the conditions. So `db['port'] > 0`
+ * gives `_.port>0`.
  */
 export function outlineAssertion({ checks }: Call): string {
   return (checks?.get('that') ?? [])
@@ -236,7 +246,7 @@ export function hasNeverTag(call: Call): boolean {
   return hasCondition(call, 'never');
 }
 
-/** Whether a call depends on an open condition of this kind. */
+/** Whether a call depends on a condition of this kind that only a run decides. */
 export function hasCondition(
   { conditions }: Call,
   wanted: Call['conditions'][number]['kind'],

@@ -1,7 +1,10 @@
 /**
- * Compares the groups that the expressions of a typed inventory create, such as those of `keyed_groups`, and the
- * options under `ansible` that affect all groups. The hosts that a tag or service gives to its group are compared with
- * that tag or service instead.
+ * Compares the groups that the expressions of a typed inventory create, and the options under `ansible` that affect all
+ * groups. With `keyed_groups: [{key: os, prefix: os}]`, a host whose `os` changes from `debian` to `rocky` leaves
+ * `os_debian` and joins `os_rocky`.
+ *
+ * Each tag or service has a group too. The hosts that it gives to that group are compared elsewhere, with the tag or
+ * service.
  */
 import type { AnsibleOptions } from '../../inventory/model/inventory.js';
 import { tagGroup } from '../../inventory/model/safe-name.js';
@@ -22,6 +25,7 @@ import {
 } from './create-change.js';
 import { pairByName, isOnBothSides } from './pair-lists.js';
 
+/** `pairs` has the hosts that both sides have, and `renames` maps the old name of each renamed tag to its new one. */
 export function compareGroups(
   sides: Both<Side>,
   pairs: readonly HostPair[],
@@ -39,13 +43,13 @@ export function compareGroups(
     [...renames].map(([from, to]) => [groupOf(to, 'new'), groupOf(from, 'old')]),
   );
   const oldNameOf = (name: string): string => oldNames.get(name) ?? name;
-  // The groups that expressions create, by name.
-  const constructed = mapBoth(sides, ({ resolved }) => resolved.groups);
-  const survivingNames = new Set([...constructed.new.keys()].map(oldNameOf));
-  return pairByName(constructed).flatMap(([name, { old, new: current }]) => {
+  const groupsByName = mapBoth(sides, ({ resolved }) => resolved.groups);
+  const oldNamesStillInUse = new Set([...groupsByName.new.keys()].map(oldNameOf));
+  return pairByName(groupsByName).flatMap(([name, { old, new: current }]) => {
     // This is the old name of a renamed group, which is compared under its new name.
-    if (current === undefined && survivingNames.has(name)) return [];
-    const groups = { old: current ? constructed.old.get(oldNameOf(name)) : old, new: current };
+    if (current === undefined && oldNamesStillInUse.has(name)) return [];
+    const groups = { old: current ? groupsByName.old.get(oldNameOf(name)) : old, new: current };
+    // The group of a tag comes and goes with its tag, so it is never reported as added or removed here.
     if (groupsOfTags.has(name) || isOnBothSides(groups))
       return [...compareHosts(name, groups, pairs), ...compareChildren(name, groups)];
     // Only one side has the group, so it is added or removed as a whole.
@@ -87,10 +91,11 @@ function compareHosts(
   for (const pair of pairs) {
     const before = groups.old?.hosts.get(pair.old.host.name);
     const after = groups.new?.hosts.get(pair.new.host.name);
-    // The expression that makes the host a member. Only a host that is one on a single side has joined or left.
+    // `before` and `after` are the expressions that make the host a member. It has joined or left if just one is set.
     const origin = before ?? after;
     if (origin === undefined || (before && after)) continue;
     const side = before ? 'old' : 'new';
+    // Hosts that join or leave through the same expression share one change.
     addHost(changes, `${side} ${origin.section} ${origin.text}`, pair.new, () => ({
       ...createMembershipChange('group', name, side, origin.span),
       cause: causeOf(origin),

@@ -1,7 +1,8 @@
 /**
- * Compares two values, including the order of the keys in their maps. A new order matters only if the result of a
- * template depends on it: `{{ ports | first }}` does, and `{{ ports.http }}` does not. Such a change has the field
- * `reorders`, and is only reported if `derived/` finds a template that it affects.
+ * Compares two values of a variable, including the order of the keys in their maps. A *reorder* is a map whose keys
+ * have moved, as from `{http: 80, https: 443}` to `{https: 443, http: 80}`. It matters only if the result of a template
+ * depends on it: `{{ ports | first }}` does, and `{{ ports.http }}` does not. Such a change has the field `reorders`,
+ * and is only reported if `derived/` finds a template that it affects.
  */
 import { pushAll } from '../../base/data/arrays.js';
 import { asSensitive, isSensitive } from '../../base/secrecy/secrecy.js';
@@ -19,7 +20,7 @@ import {
 /** Maps an old list or map to a new one that has proved equal, because many hosts may have the same large value. */
 const equalValues = new WeakMap<Node, Node>();
 
-/** The differences of two values, followed by the maps that are only in another order. */
+/** The differences of two values, followed by their reorders. `keys` is the path at which the values stand. */
 export function compareValues(
   old: Node | undefined,
   current: Node | undefined,
@@ -33,8 +34,11 @@ export function compareValues(
     equalValues.set(old, current);
   if (reorders.length === 0) return changed;
   // A list that differs is shown whole, so a new order inside it needs no change of its own.
-  const shown = new Set(changed.map((each) => each.keys.join('\n')));
-  return [...changed, ...reorders.filter((each) => !shown.has(each.keys.join('\n')))];
+  const changedPaths = new Set(changed.map((difference) => difference.keys.join('\n')));
+  return [
+    ...changed,
+    ...reorders.filter((difference) => !changedPaths.has(difference.keys.join('\n'))),
+  ];
 }
 
 /** Like `identical`, but the order and the types of keys count. For Ansible, `10` and `"10"` are two keys. */
@@ -54,18 +58,22 @@ function listReorders(
   keys: readonly string[] = [],
 ): readonly Difference[] {
   if (old === current || old === undefined || current === undefined) return [];
-  const inParts = listInParts(old, current, keys);
-  const isSecret = inParts.length > 0 && (isSensitive(old) || isSensitive(current));
-  const [first] = inParts;
-  // The reorders in a plain map keep their own paths. Those in a list or a secret become one, at the path of that value.
-  if (first === undefined || (old.kind === 'map' && !isSecret)) return inParts;
-  const show = (node: Node | undefined): Node | undefined =>
+  const reorders = listReordersOfCollections(old, current, keys);
+  const isSecret = reorders.length > 0 && (isSensitive(old) || isSensitive(current));
+  const [first] = reorders;
+  // The reorders in a plain map keep their own paths. Of those in a list or a secret, only the first is kept.
+  if (first === undefined || (old.kind === 'map' && !isSecret)) return reorders;
+  const keepSecret = (node: Node | undefined): Node | undefined =>
     isSecret ? node && asSensitive(node) : node;
-  return [{ keys, old: show(first.old), new: show(first.new), reorders: 'inside' }];
+  return [{ keys, old: keepSecret(first.old), new: keepSecret(first.new), reorders: 'inside' }];
 }
 
 /** The reorders in the items of two lists, or those in the keys and values of two maps. */
-function listInParts(old: Node, current: Node, keys: readonly string[]): readonly Difference[] {
+function listReordersOfCollections(
+  old: Node,
+  current: Node,
+  keys: readonly string[],
+): readonly Difference[] {
   if (old.kind === 'list' && current.kind === 'list')
     return current.items.flatMap((item, index) => listReorders(old.items[index], item, keys));
   if (old.kind !== 'map' || current.kind !== 'map') return [];
@@ -83,13 +91,18 @@ function listInParts(old: Node, current: Node, keys: readonly string[]): readonl
   }
   if (isInOrder) return reorders;
   return [
-    { keys, old: listShared(old, current), new: listShared(current, old), reorders: 'keys' },
+    {
+      keys,
+      old: listSharedKeys(old, current),
+      new: listSharedKeys(current, old),
+      reorders: 'keys',
+    },
     ...reorders,
   ];
 }
 
 /** The keys of `map` that `other` has too, as a list. */
-function listShared(map: MapNode, other: MapNode): Node {
+function listSharedKeys(map: MapNode, other: MapNode): Node {
   const indexOf = keyIndexer(other.entries);
   const items = map.entries
     .filter(({ key }) => indexOf(key) !== undefined)
@@ -97,7 +110,7 @@ function listShared(map: MapNode, other: MapNode): Node {
   return { kind: 'list', items, ...spanOf(map) };
 }
 
-/** Takes the reordered maps that affect no template out of the changes. */
+/** Separates the reorders that affect no template, and so have no `derived` values, from the other changes. */
 export function splitReorders(all: readonly Change[]): {
   readonly changes: readonly Change[];
   readonly reordered: readonly Change[];
@@ -122,7 +135,10 @@ export function showsOrder(
   return (reorders === 'inside' || path.length <= keys.length) && overlaps(keys, path);
 }
 
-/** Whether one of two paths into the same variable begins with the other. Their first keys, which name it, are ignored. */
+/**
+ * Whether one of two paths into the same variable begins with the other, as `ports` and `ports.http` do. The first key
+ * of each is the name of the variable, and is ignored.
+ */
 export function overlaps(keys: readonly string[], path: readonly (string | number)[]): boolean {
   return keys.every((key, depth) => depth === 0 || key === String(path[depth] ?? key));
 }

@@ -1,6 +1,7 @@
 /**
- * The rows for values that change because their templates read a changed variable. With `url: "http://web:{{ port
- * }}"`, the new `url` is a detail below the change that affects `port`.
+ * Prints the variables that change because their templates read a changed variable. With
+ * `url: "http://web:{{ port }}"`, the old and the new `url` stand below the change of `port`, after the remark "through
+ * templates:".
  */
 import { counted } from '../../base/text/counted.js';
 import { isStandInName } from '../../base/text/stand-in-names.js';
@@ -9,6 +10,9 @@ import type { ShownDerived, ShownResult } from '../model/review.js';
 import { aside, detail, remark, type Entry } from './page.js';
 import { pairRows } from './part-rows.js';
 
+/**
+ * `isInPlays` says that the templates were rendered with the variables of the plays, and not of the inventory alone.
+ */
 export function derivedRows(derived: ShownDerived | undefined): Entry {
   if (derived === undefined) return [];
   const { isInPlays, results, notes } = derived;
@@ -20,21 +24,23 @@ export function derivedRows(derived: ShownDerived | undefined): Entry {
 }
 
 /**
- * The rows for one result of a template. Its hosts are left out if they equal `ofHeading`, the hosts of the row
- * above.
+ * The rows for one variable. `words` has its old and new value, or one remark on both. If the hosts have too many
+ * different results, one is shown as an example, and `exampleOf` counts all those hosts. The hosts are left out if they
+ * equal `hostsOfHeading`, those of the row above.
  */
 export function resultRows(
   { name, words, hosts, exampleOf }: ShownResult,
-  ofHeading: readonly string[],
+  hostsOfHeading: readonly string[],
 ): Entry {
-  const count = hosts.some(isStandInName) ? 'several hosts' : counted(exampleOf ?? 0, 'host');
+  // A made-up host stands for an unknown number of real ones.
+  const hostCount = hosts.some(isStandInName) ? 'several hosts' : counted(exampleOf ?? 0, 'host');
   const where =
     exampleOf === undefined
       ? describeHosts(hosts)
-      : `${count}, shown for ${nameHosts(hosts.slice(0, 1))}`;
-  const cells =
-    exampleOf === undefined && hosts.join() === ofHeading.join() ? [] : [aside(`on ${where}`)];
+      : `${hostCount}, shown for ${nameHosts(hosts.slice(0, 1))}`;
+  const hostCells =
+    exampleOf === undefined && hosts.join() === hostsOfHeading.join() ? [] : [aside(`on ${where}`)];
   return typeof words === 'string'
-    ? [detail('~', [name, words, ...cells])]
-    : pairRows(name, words, cells, { isDetail: true });
+    ? [detail('~', [name, words, ...hostCells])]
+    : pairRows(name, words, hostCells, { isDetail: true });
 }

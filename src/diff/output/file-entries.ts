@@ -18,7 +18,7 @@ import { nameSome } from '../../base/text/some-names.js';
 type File = WithInventories<ShownFile>;
 
 /** In the order of the output. */
-const order: readonly ShownFile['status'][] = [
+const statusOrder: readonly ShownFile['status'][] = [
   'changed',
   'added',
   'no longer written',
@@ -26,10 +26,15 @@ const order: readonly ShownFile['status'][] = [
   'fails',
 ];
 
+/**
+ * Makes one *effect* for each group of files that share an entry. An effect has the printed `rows`, the hosts and
+ * inventories that get them (its *scope*), and the fields by which the page sorts and folds it. `causes` are the
+ * changed variables and files that it reads.
+ */
 export function listFileEffects(merged: MergedReview, files: readonly File[]): readonly Effect[] {
-  return splitBy(files, (file) => keyOfResult(merged, file))
+  return splitBy(files, (file) => keyOfEntry(merged, file))
     .flatMap(splitOverlapping)
-    .sort(([left], [right]) => order.indexOf(left.status) - order.indexOf(right.status))
+    .sort(([left], [right]) => statusOrder.indexOf(left.status) - statusOrder.indexOf(right.status))
     .map((group) => {
       const [{ status, path, lines, source = path }] = group;
       return {
@@ -48,9 +53,11 @@ export function listFileEffects(merged: MergedReview, files: readonly File[]): r
 }
 
 /** Equal for the files that may share an entry. */
-function keyOfResult({ isVerbose }: MergedReview, file: File): string {
+function keyOfEntry({ isVerbose }: MergedReview, file: File): string {
   const { status, notifies, remarks, lines, place } = file;
+  // Without `-v`, an entry shows only the written `when` (`guards`), and labels such as "rescue" for other conditions.
   const conditions = isVerbose ? file.conditions : [file.guards, file.labels];
+  // Such files show no lines, so all those of the same hosts share an entry.
   if (status === 'no longer written') return keyOfScope(file);
   return JSON.stringify([status, notifies, remarks, lines, conditions, place.text]);
 }
@@ -62,11 +69,12 @@ function keyOfResult({ isVerbose }: MergedReview, file: File): string {
  */
 function splitOverlapping(group: Group<File>): readonly Group<File>[] {
   if (group.every(({ path }) => path === group[0].path)) return [group];
-  const parts = splitBy(group, keyOfScope);
-  const hosts = parts.flatMap(([file]) => file.hosts);
-  return new Set(hosts).size === hosts.length ? [group] : parts;
+  const byScope = splitBy(group, keyOfScope);
+  const hosts = byScope.flatMap(([file]) => file.hosts);
+  return new Set(hosts).size === hosts.length ? [group] : byScope;
 }
 
+/** The rows of one entry: the paths, the changed lines, and the remarks. */
 function describeFiles({ isVerbose }: MergedReview, group: Group<File>): Entry {
   const [{ status, lines, remarks, missingName }] = group;
   const paths = nameSome(
@@ -75,18 +83,21 @@ function describeFiles({ isVerbose }: MergedReview, group: Group<File>): Entry {
   );
   if (status === 'no longer written')
     return [row('-', [paths, status]), ...unite(group, (file) => file.remarks).map(remark)];
-  // The remarks of a brief entry stand in its first row.
-  const isBrief =
+  // An added file has its remarks in the first row. So has a file with one remark and no lines, unless it fails.
+  const hasRemarksInFirstRow =
     status === 'added' || (status !== 'fails' && remarks.length === 1 && lines.length === 0);
-  // The source tells files apart whose destination only a run knows.
+  // The template is named if the destination has a part that only a run knows (`showsHole`), since it then tells the
+  // files apart. It is not repeated if it is among the causes.
   const sources = group.flatMap(({ source, path, causes }) =>
     source && (isVerbose || showsHole(path)) && !causes.includes(source) ? source : [],
   );
-  const below = missingName?.isExpected ? [describeExpected(missingName.name)] : remarks;
+  // The file may fail on an undefined variable that the play expects from `-e`. One remark then says so.
+  const remarksBelow = missingName?.isExpected ? [describeExpected(missingName.name)] : remarks;
   return [
     row(signs[status], [
       paths,
-      isBrief ? remarks.join(', ') : '',
+      hasRemarksInFirstRow ? remarks.join(', ') : '',
+      // The conditions under which the file is written.
       ...describeWays([group[0]], isVerbose),
       describeNotified(group),
       aside(sources.length === 0 ? '' : `source ${nameSome(sources)}`),
@@ -95,6 +106,6 @@ function describeFiles({ isVerbose }: MergedReview, group: Group<File>): Entry {
     ...lines.map((line) =>
       line.sign === ' ' ? detail(' ', [aside(`  ${line.text}`)]) : showLine(line),
     ),
-    ...(isBrief ? [] : below).map(remark),
+    ...(hasRemarksInFirstRow ? [] : remarksBelow).map(remark),
   ];
 }

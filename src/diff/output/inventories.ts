@@ -1,6 +1,6 @@
 /**
- * The status of each inventory in a review of several: its row on the page, its `status` in JSON, and the markers by
- * which the CI action decides whether to post a comment.
+ * Says how each inventory has fared in a review of several: in its row on the page, such as `prod: added with 3 hosts`,
+ * in its `status` in JSON, and in the markers by which the CI action decides whether to post a comment.
  */
 import { counted } from '../../base/text/counted.js';
 import { resultOf, listResults, isLacking, isAffected } from '../model/review.js';
@@ -22,6 +22,7 @@ type Status = 'unaffected' | 'errors' | 'not_compared' | 'equal' | 'changed';
 export function statusOf({ outcome }: InventoryEntry<ShownRemainder>): Status {
   if (outcome.status !== 'compared') return outcome.status;
   const { exitCode, areHostsKnown } = outcome.result.verdict;
+  // The exit code is the one that `diff` would have for this inventory alone: 0 passes, 1 does not, and 2 is an error.
   if (exitCode === 2 && !areHostsKnown) return 'errors';
   return exitCode === 0 ? 'equal' : 'changed';
 }
@@ -50,6 +51,7 @@ export function describeInventories(
 ): readonly Section[] {
   // A single compared inventory needs no row, since the whole page is about it.
   if (inventories.length === 1 && listResults(inventories).length === 1) return [];
+  // An inventory that should have been compared, and was not (`isLacking`), gets no row here.
   const listed = inventories.filter(
     (inventory) => !isLacking(inventory) && (listsAll || isOnOneSide(inventory)),
   );
@@ -62,6 +64,7 @@ export function describeInventories(
   return section(counted(inventories.length, 'inventory', 'inventories'), entries);
 }
 
+/** The text after the name of an inventory in its row. */
 function describeResult(inventory: Inventory): string {
   const review = resultOf(inventory);
   if (review === undefined) {
@@ -72,6 +75,8 @@ function describeResult(inventory: Inventory): string {
   if (verdict.areHostsKnown && !names.old.exists) return `added with ${counted(hosts.new, 'host')}`;
   if (verdict.areHostsKnown && !names.new.exists)
     return `removed with ${counted(hosts.old, 'host')}`;
+  // Otherwise, the text is the first line that a page about this inventory alone would have, without the gate's
+  // verdict.
   const merged = withoutEchoes(mergeReviews([{ ...review, inventories: [] }], undefined, false));
   return describeVerdict(
     merged,
@@ -86,6 +91,7 @@ function describeResult(inventory: Inventory): string {
  * to say than "no differences". `incomplete`: it lacks an inventory or a source that the change affects.
  */
 export function listMarkers({ inventories, rest }: Review): readonly ('notices' | 'incomplete')[] {
+  // `rest` is the result for the changed files that no inventory uses.
   const hasNotices =
     rest.verdict.outcome !== 'equal' ||
     listResults(inventories).some(
@@ -99,11 +105,12 @@ export function listMarkers({ inventories, rest }: Review): readonly ('notices' 
 
 /** Whether the change affects an inventory, or a source of it, that was not compared. */
 function isIncomplete(inventory: Inventory): boolean {
-  const { outcome, causes } = inventory;
+  const { outcome, causes: changedFiles } = inventory;
   if (outcome.status !== 'compared') return isAffected(inventory);
-  const leftOut = selectDoubts(outcome.result, 'left-out-source');
+  // The sources of this inventory that were not read.
+  const unreadSources = selectDoubts(outcome.result, 'left-out-source');
   // A changed file counts if it is a left-out source, or a file of variables, which the hosts of such a source may get.
-  return causes.some(({ file, role }) =>
-    leftOut.some((source) => source.file === file || role === 'variables'),
+  return changedFiles.some(({ file, role }) =>
+    unreadSources.some((source) => source.file === file || role === 'variables'),
   );
 }

@@ -1,4 +1,10 @@
-/** Formats a review as JSON, as documented in `docs/json.md`. Each list of hosts is written once, and entries refer to it by index. */
+/**
+ * Formats a review as JSON, as documented in `docs/json.md`. Each list of hosts is written once, in `host_sets`, and an
+ * entry refers to it by index, as in `"host_count": 2, "host_set": 0`.
+ *
+ * `jsonLines` writes an object with a line for each field, and `jsonLine` writes one on a single line. Both leave out
+ * undefined fields. `written` marks a text that is JSON already, so that it is not quoted again.
+ */
 import {
   isStandInName,
   anyHost,
@@ -41,7 +47,8 @@ type JsonReview = InventoryReview<ChangesForPrograms>;
 /**
  * The JSON text with a final newline. Its top level has the fields of the main inventory, and those of the whole
  * change. `rest` is the result for the changed files that no inventory uses. A *doubt* is something that could not be
- * checked.
+ * checked, and `selectDoubts` picks those of one kind. With `listsInventories`, each inventory also gets an item in
+ * `inventories`.
  */
 export function renderReviewJson(
   { inventories, rest, verdict }: Review<ChangesForPrograms>,
@@ -49,10 +56,14 @@ export function renderReviewJson(
 ): string {
   const reviews = listResults(inventories);
   const [main] = listResults(inventories.filter(({ isMain }) => isMain));
-  const whole = { ...rest, doubts: [...reviews, rest].flatMap(({ doubts }) => doubts) };
-  const uncompared = selectDoubts(whole, 'uncompared-file').map((doubt) => doubt.uncompared);
+  const withAllDoubts = { ...rest, doubts: [...reviews, rest].flatMap(({ doubts }) => doubts) };
+  const uncompared = selectDoubts(withAllDoubts, 'uncompared-file').map(
+    (doubt) => doubt.uncompared,
+  );
   const fields = {
-    ...(main && inventoryFields(listsInventories ? main : { ...main, doubts: whole.doubts })),
+    // Without the list of inventories, the main one reports the doubts of all.
+    ...(main &&
+      inventoryFields(listsInventories ? main : { ...main, doubts: withAllDoubts.doubts })),
     ...verdictFields(verdict, reviews),
     assumptions: unite([...reviews, rest], wordAssumptions),
     other_files: selectDoubts(rest, 'other-file').map(({ file, action }) => ({ file, action })),
@@ -62,7 +73,7 @@ export function renderReviewJson(
           not_compared: lastOfEach(uncompared, ({ file }) => file).map(uncomparedData),
           inventories: inventories.map((entry) => written(jsonLines(entryFields(entry), '    '))),
         }
-      : { left_out: listLeftOut(whole) }),
+      : { left_out: listLeftOut(withAllDoubts) }),
   };
   return `${jsonLines(fields)}\n`;
 }
@@ -84,6 +95,7 @@ function entryFields(entry: InventoryEntry<JsonReview>): object {
 /** The fields for the review of one inventory. */
 function inventoryFields(review: JsonReview): object {
   const { names, hosts, verdict, changes } = review;
+  // Gives equal lists of hosts the same number, counting from 0.
   const numberOf = hostSets();
   const sets: (readonly string[])[] = [];
   // Gives the fields by which an entry refers to its hosts, and adds the list to `sets` if it is new. So `host_sets`
@@ -145,11 +157,13 @@ function verdictFields(
   { gate, failOn, exitCode, areHostsKnown }: Verdict,
   reviews: readonly JsonReview[],
 ): object {
+  // Several inventories may have the same item, so items are compared by their JSON text.
   const listDistinct = (list: (review: JsonReview) => readonly object[]): readonly unknown[] =>
     unite(reviews, (review) => list(review).map(jsonLine)).map(written);
   return {
     format: 1,
     equal: exitCode === 0,
+    // The exit code 2 says that hosts are missing or that the change is too large, so a pass proves nothing.
     gate: gate === 'passes' && exitCode === 2 ? 'unknown' : gate,
     failures: gate && listDistinct(listFailures),
     warnings: failOn === 'warning' ? listDistinct(listWarnings) : undefined,

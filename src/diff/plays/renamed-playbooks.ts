@@ -17,7 +17,7 @@ import { readSource } from '../../analysis/playbooks/project-files.js';
 interface Playbook {
   readonly path: string;
   readonly text: string;
-  /** Its lines, grouped by their text. Git cuts a long line into pieces of 64 characters. */
+  /** Its lines, grouped by their text. As in Git, a long line is cut into pieces of 64 characters. */
   readonly lines: ReadonlyMap<string, readonly string[]>;
 }
 
@@ -50,7 +50,10 @@ function readPlaybook(files: Files, path: string): Playbook | undefined {
   return { path, text, lines: groupedBy(text.match(/.{0,63}\n|.{1,64}/g) ?? [], (line) => line) };
 }
 
-/** Among equally similar playbooks, the one that keeps its file name wins. */
+/**
+ * Pairs each playbook at most once, the most similar first. Among equally similar pairs, the one that keeps its file
+ * name wins.
+ */
 function pairMostSimilar(playbooks: Both<readonly Playbook[]>): readonly Both<Playbook>[] {
   const keepsName = (pair: Both<Playbook>): number =>
     Number(basename(pair.old.path) === basename(pair.new.path));
@@ -61,11 +64,13 @@ function pairMostSimilar(playbooks: Both<readonly Playbook[]>): readonly Both<Pl
       (left, right) => right.similarity - left.similarity || keepsName(right) - keepsName(left),
     );
   const taken = new Set<Playbook>();
-  return ranked.filter((pair) => {
-    if (taken.has(pair.old) || taken.has(pair.new)) return false;
+  const pairs: Both<Playbook>[] = [];
+  for (const pair of ranked) {
+    if (taken.has(pair.old) || taken.has(pair.new)) continue;
     taken.add(pair.old).add(pair.new);
-    return true;
-  });
+    pairs.push(pair);
+  }
+  return pairs;
 }
 
 function listPossiblePairs(playbooks: Both<readonly Playbook[]>): readonly Both<Playbook>[] {
@@ -76,6 +81,7 @@ function listPossiblePairs(playbooks: Both<readonly Playbook[]>): readonly Both<
   );
 }
 
+/** The share of the larger playbook that the common lines fill, from 0 to 1. */
 function measureSimilarity({ old, new: current }: Both<Playbook>): number {
   const larger = Math.max(old.text.length, current.text.length);
   if (current.text.length < larger * minSimilarity) return 0;

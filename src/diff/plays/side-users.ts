@@ -12,7 +12,7 @@ import type { ChangedFile } from './changed-files.js';
 import { readInventory, targetsLocalhost, type PlaySide, existsOn } from './play-side.js';
 import type { Play } from '../../analysis/playbooks/model.js';
 
-/** The files in which the names of a side are looked for. */
+/** Where to search for the names of a side: in its project, and in the sources of its inventory. */
 export function toNameScope(side: PlaySide): NameScope {
   return scopeOfPlays(side.plays());
 }
@@ -21,6 +21,7 @@ function scopeOfPlays({ project, inventory }: Plays): NameScope {
   return { project, sources: inventory.sourceFiles };
 }
 
+/** The users of a file, and what kind of file it is to them. Undefined if nothing uses it. */
 export function findUse(plays: Plays, path: string): FileUse | undefined {
   return findFileUse(scopeOfPlays(plays), path);
 }
@@ -49,6 +50,7 @@ function listHostsOfUser(side: PlaySide, plays: Plays, user: FileUser): readonly
   const inventory = readInventory(side);
   if (kind === 'host_vars')
     return inventory.hosts.has(owner) || owner === 'localhost' ? [owner] : [];
+  // The `owner` of `group_vars` is a group. Its hosts are its members, and those that a task may add to it.
   const members = new Set(inventory.membersOf(owner));
   return [...inventory.hosts].filter(
     (host) =>
@@ -85,17 +87,18 @@ export function findReaches(
   file: ChangedFile,
   sideKey: SideKey,
 ): readonly SideUsers[] {
-  const findOn = (key: SideKey): readonly SideUsers[] => {
-    for (const open of [sides[key].plays, sides[key].allPlays]) {
-      const use = findUse(open(), file[key]);
-      if (use !== undefined) return [{ ...use, key, plays: open() }];
+  const findUsersOn = (key: SideKey): readonly SideUsers[] => {
+    // `plays` has the playbooks that `--playbook` names, and `allPlays` has all.
+    for (const openPlays of [sides[key].plays, sides[key].allPlays]) {
+      const use = findUse(openPlays(), file[key]);
+      if (use !== undefined) return [{ ...use, key, plays: openPlays() }];
     }
     return [];
   };
-  const reaches = findOn(sideKey);
-  const mayBePlaybook = reaches[0] ? reaches[0].kind === 'playbook' : /\.ya?ml$/.test(file.old);
+  const users = findUsersOn(sideKey);
+  const mayBePlaybook = users[0] ? users[0].kind === 'playbook' : /\.ya?ml$/.test(file.old);
 
-  if (sideKey === 'old' || !mayBePlaybook || !existsOn(sides.old, file.old)) return reaches;
+  if (sideKey === 'old' || !mayBePlaybook || !existsOn(sides.old, file.old)) return users;
   const wasPlaybook = sides.old.allPlays().project.playbooks.some(({ path }) => path === file.old);
-  return wasPlaybook ? [...reaches, ...findOn('old')] : reaches;
+  return wasPlaybook ? [...users, ...findUsersOn('old')] : users;
 }

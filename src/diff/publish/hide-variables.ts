@@ -10,8 +10,13 @@ import { variablePathOf, type SecretTest } from '../model/secret-paths.js';
 import { displayNode, type DisplayedChange } from './display.js';
 import { mapBoth } from '../model/both.js';
 
+/**
+ * Formats the old and the new value of a change again, without the parts that `isSecret` recognises. Each *aspect* is
+ * one side of the change.
+ */
 export function hideVariable(change: DisplayedChange, isSecret: SecretTest): DisplayedChange {
   const aspects = mapBoth(change, (aspect) => {
+    // Only a variable has `nodes`. `compared` is its real value, and `keys` is the path of that value.
     const { compared, keys } = aspect?.value?.nodes ?? {};
     if (!aspect || !compared || !keys) return aspect;
     const hidden = hideNode(compared, variablePathOf(change, keys), isSecret);
@@ -20,7 +25,10 @@ export function hideVariable(change: DisplayedChange, isSecret: SecretTest): Dis
   return { ...change, ...aspects };
 }
 
-/** Marks each scalar that passes the test as sensitive. Returns the same object if there is none. */
+/**
+ * Marks each scalar that passes the test as sensitive, so that it is not printed. `path` starts with the name of the
+ * variable. Returns the same object if nothing is marked.
+ */
 export function hideNode(node: Node, path: Path, isSecret: SecretTest): Node {
   if (isRedacted(node)) return node;
   const parts = listParts(node);

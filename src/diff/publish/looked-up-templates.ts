@@ -1,7 +1,7 @@
 /**
- * *Opens* a value that is itself a rendered template: replaces it with the segments of that template, so that a
- * review can show its changed lines. As one value, it would be hidden whole. This applies to the results of the
- * lookup `template`, and of `{% set %}` and `{% filter %}` blocks:
+ * Lets a review show the changed lines of a value that is itself a rendered template. As one value, it would be hidden
+ * whole. So this file *opens* the value: it puts the pieces of the template in its place. This applies to the results
+ * of the lookup `template`, and of `{% set %}` and `{% filter %}` blocks:
  *
  *     content: "{{ lookup('template', 'site.conf.j2') | trim }}"
  */
@@ -20,8 +20,10 @@ import type { HidingRules } from './hiding-rules.js';
 import { classifyName } from '../../base/secrecy/secret-names.js';
 
 /**
- * A *segment* is plain text, the value of a `{{ … }}`, or a *hole* whose value only a run knows. Its *inputs* are all
- * that its code has read. An input of the kind `rendered` keeps the segments of a template or block in its `rendering`.
+ * The old and the new text, each as a list of *segments*. A segment is plain `text`, the `value` of a `{{ … }}`, a
+ * `hole` whose value only a run knows, or an `if` or `for` that only a run decides (the kind `open`). A value or hole
+ * has its code in `written`, and all that this code has read in `inputs`. If it has rendered a template or block, an
+ * input of the kind `rendered` keeps the segments of the result in `rendering`.
  */
 type Contents = Both<readonly Segment[]>;
 
@@ -38,16 +40,16 @@ export interface OpenedTemplates {
 }
 
 /**
- * The lookup alone, or with filters that keep its text readable: `lookup('template', 'a.j2') | trim`, but not
- * `| b64encode`.
+ * Matches the lookup alone, or with filters that keep its text readable, which it captures:
+ * `lookup('template', 'a.j2') | trim`, but not `| b64encode`.
  */
-const lookup =
+const readableLookup =
   /^lookup\( ?["'](?:ansible\.builtin\.)?template["'](?:[^()]|\([^()]*\))*\)((?: ?\| ?(?:trim|string|from_yaml(?:_all)?|from_json|list|indent)(?:\([^()]*\))?)*)$/;
 
 /** Longer code is not matched against the patterns in this file. */
-const maxCode = 400;
+const maxCodeLength = 400;
 
-/** So many blocks and lookups inside each other are opened. */
+/** The most blocks and lookups inside each other that are opened. */
 const maxDepth = 4;
 
 const holdsRendering = createInputTest(({ kind }) => kind === 'rendered');
@@ -57,36 +59,43 @@ export function openTemplates(contents: Contents, hiding: HidingRules, depth = 0
   const closed = { shown: contents, exact: contents, remarks: [] };
   if (depth === maxDepth) return closed;
   // For each segment, what replaces it, if anything.
-  const opened = mapBoth(contents, (segments) =>
+  const replacements = mapBoth(contents, (segments) =>
     segments.map(
-      (segment) => openBlock(segment, segments, hiding) ?? openTemplate(segment, segments, hiding),
+      (segment) => openBlock(segment, segments, hiding) ?? openLookup(segment, segments, hiding),
     ),
   );
-  if (!concatBoth(opened).some(Boolean)) return closed;
-  const filters = mapBoth(opened, (parts) => parts.map((part) => part?.filters ?? '').join(''));
+  if (!concatBoth(replacements).some(Boolean)) return closed;
+  const filters = mapBoth(replacements, (parts) =>
+    parts.map((part) => part?.filters ?? '').join(''),
+  );
   // If one side is empty, every line of the template would count as changed.
-  const isEmpty = [contents.old, contents.new].some(
+  const hasEmptySide = [contents.old, contents.new].some(
     (segments) => splitLines(segments).length === 0,
   );
-  if (isEmpty || filters.old !== filters.new) return closed;
+  if (hasEmptySide || filters.old !== filters.new) return closed;
   const shown = mapBoth(contents, (segments, key) =>
-    segments.flatMap((segment, index) => opened[key][index]?.segments ?? segment),
+    segments.flatMap((segment, index) => replacements[key][index]?.segments ?? segment),
   );
+  // The opened templates may have lookups and blocks of their own.
   const inner = openTemplates(shown, hiding, depth + 1);
-  const remarks = opened.new.some((part) => part?.isBlock && part.filters !== '')
+  const remarks = replacements.new.some((part) => part?.isBlock && part.filters !== '')
     ? ['the lines of a block are shown without its filters']
     : inner.remarks;
   return { shown: inner.shown, exact: filters.new === '' ? inner.exact : contents, remarks };
 }
 
-interface Opened {
+/** What takes the place of one opened segment. */
+interface Replacement {
   readonly segments: readonly Segment[];
   /** The filters that are still to be applied to them. */
   readonly filters: string;
   readonly isBlock?: boolean;
 }
 
-/** A name or the word `filter`, with filters that mostly keep the lines of a block: `body | trim` or `filter indent(2)`. */
+/**
+ * Matches the code that prints a block, as in `body | trim` or `filter indent(2)`. It captures the name of the block or
+ * the word `filter`, and then the filters, which must be ones that mostly keep the lines.
+ */
 const blockOutput =
   /^(\w+)((?:(?: ?\| ?| )(?:trim|string|indent|comment|lower|upper|(?:regex_)?replace|(?:from|to|to_nice)_(?:yaml|json))(?:\((?:[^()'"]|'[^']*'|"[^"]*")*\))?)*)$/;
 
@@ -98,31 +107,32 @@ const readsText = createInputTest(
 /** Opens the result of a `set` or `filter` block, unless its name or the text before it marks it as a secret. */
 function openBlock(
   segment: Segment,
-  all: readonly Segment[],
+  wholeText: readonly Segment[],
   { isSecret }: HidingRules,
-): Opened | undefined {
-  if (!('written' in segment) || segment.written.length > maxCode) return undefined;
-  const [, word, filters = ''] = blockOutput.exec(segment.written) ?? [];
-  if (word === undefined || !holdsRendering(segment.inputs)) return undefined;
+): Replacement | undefined {
+  if (!('written' in segment) || segment.written.length > maxCodeLength) return undefined;
+  const [, blockName, filters = ''] = blockOutput.exec(segment.written) ?? [];
+  if (blockName === undefined || !holdsRendering(segment.inputs)) return undefined;
   if (segment.kind === 'value' && !readsText(segment.inputs)) return undefined;
-  // Only direct inputs count, and not those in nested lists, which have no `kind`. A nested one belongs to a name that
-  // was set again, perhaps to an encoded text.
+  // `inputs` may have nested lists, which have no `kind`, and which are skipped. A block in such a list belongs to a
+  // name that was set again, perhaps to an encoded text.
   const block = segment.inputs
     .filter((input) => 'kind' in input)
-    .find(({ kind, name }) => kind === 'rendered' && name.split(' ')[0] === word);
-  if (!block?.rendering || findLabelled(all).has(segment)) return undefined;
-  if (isSecret({ kind: 'string', name: word, text: '' }) || classifyName(word)) return undefined;
+    .find(({ kind, name }) => kind === 'rendered' && name.split(' ')[0] === blockName);
+  if (!block?.rendering || findLabelled(wholeText).has(segment)) return undefined;
+  if (isSecret({ kind: 'string', name: blockName, text: '' }) || classifyName(blockName))
+    return undefined;
   // The text before the block must not look like a part of its first line, which a filter may treat otherwise.
   const start = filters === '' ? [] : [{ kind: 'text', text: '\n' } as const];
   return { segments: [...start, ...block.rendering.segments], filters, isBlock: true };
 }
 
 /** Opens a lookup, or a variable that is defined as nothing but a lookup, unless it is marked as a secret. */
-function openTemplate(
+function openLookup(
   segment: Segment,
-  all: readonly Segment[],
+  wholeText: readonly Segment[],
   { isSecret }: HidingRules,
-): Opened | undefined {
+): Replacement | undefined {
   if (segment.kind !== 'value' && segment.kind !== 'hole') return undefined;
   const isVariable = /^[\w.]+$/.test(segment.written);
   if (!isVariable && !segment.written.startsWith('lookup(')) return undefined;
@@ -130,14 +140,17 @@ function openTemplate(
   const inputs = listInputs(segment.inputs);
   // The rendering of a lookup has no name, whereas that of a block has the name of the block.
   const rendering = inputs.find(({ kind, name }) => kind === 'rendered' && name === '')?.rendering;
-  if (rendering === undefined || findLabelled(all).has(segment)) return undefined;
+  if (rendering === undefined || findLabelled(wholeText).has(segment)) return undefined;
+  // For a variable, the input that has the text of its definition.
   const definition = inputs.find(({ kind, name }) => kind === 'string' && name === segment.written);
   if (isVariable && (!definition || isSecret(definition) || holdsSecret(segment.inputs)))
     return undefined;
   // For a variable, the lookup is its definition without the `{{` and `}}`.
   const code = definition ? definition.text.trim().slice(2, -2).trim() : segment.written;
   const filters =
-    code.length > maxCode ? undefined : lookup.exec(code.replaceAll(/\s+/g, ' '))?.[1];
+    code.length > maxCodeLength
+      ? undefined
+      : readableLookup.exec(code.replaceAll(/\s+/g, ' '))?.[1];
   if (filters === undefined) return undefined;
   const { segments, hasGivenVariables } = rendering;
   const parts = hasGivenVariables ? withInputs(segments, segment.inputs) : segments;
@@ -148,7 +161,10 @@ function openTemplate(
     : { segments: parts, filters: filterChain };
 }
 
-/** The segments that the text before them labels as secrets, as `--password` does. */
+/**
+ * The segments that the text before them labels as secrets, as `--password` does. A *piece* is the part of a segment on
+ * one line. A value counts if a secret starts with its first piece, and a hole if that piece has any secret.
+ */
 const findLabelled = oncePerObject((segments: readonly Segment[]): ReadonlySet<Segment> => {
   const pieces = splitLines(segments).flatMap((fileLine) => fileLine.pieces);
   return new Set(
@@ -167,8 +183,8 @@ function trimEnds(segments: readonly Segment[]): readonly Segment[] {
 }
 
 /**
- * For a lookup with `template_vars`: adds all inputs of the lookup to each value, so that a value is hidden if any
- * of them is a secret.
+ * For a lookup with `template_vars` (`hasGivenVariables`): adds all inputs of the lookup to each value, so that a value
+ * is hidden if any of them is a secret.
  */
 function withInputs(segments: readonly Segment[], inputs: Inputs): readonly Segment[] {
   return segments.map((segment) => {

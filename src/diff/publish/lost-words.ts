@@ -6,13 +6,13 @@
 import { secretHint } from '../../base/secrecy/secret-names.js';
 import type { ReplacedText, SideKey } from '../model/model.js';
 
-/** The text that a value or a line has become. */
+/**
+ * The *successor* of a removed text is what its value or line has become. A *label* is the word right before another,
+ * as `pin` is in `pin 1234`.
+ */
 export interface Successor {
   readonly words: ReadonlySet<string>;
-  /**
-   * The words that stand right before a value which is not shown, such as `pin`. The empty word stands for the start
-   * of a line.
-   */
+  /** The labels that stand before a hidden value. The empty word stands for the start of a line. */
   readonly labels: Pick<ReadonlySet<string>, 'has'>;
   /** Its words that stand in changed lines. */
   readonly changedWords: ReadonlySet<string>;
@@ -24,8 +24,8 @@ export function splitWords(text: string): readonly string[] {
 }
 
 /**
- * The successor for a value that hides nothing. An empty text gets the empty label, so that a lost first word is
- * suspected even if it is a plain number such as `8080`.
+ * The successor for a plain text, which has no hidden value. An empty text counts as a hidden value at the start of a
+ * line, so that a lost first word is suspected even if it is a plain number such as `8080`.
  */
 function successorOf(text: string): Successor {
   const words = new Set(splitWords(text));
@@ -44,12 +44,15 @@ export function suspectTexts(texts: readonly string[], side: SideKey): readonly 
 
 /** Whether a word of `text` may be a secret that its successor has replaced. */
 export function losesSecret(text: string, { words, changedWords, labels }: Successor): boolean {
-  return splitWords(text).some((word, index, all) => {
-    const label = all[index - 1] ?? '';
+  return splitWords(text).some((word, index, wordsOfText) => {
+    const label = wordsOfText[index - 1] ?? '';
+    // A word that the new lines show anyway is harmless, and so is a boolean.
     if (changedWords.has(word) || /^(?:true|false|yes|no|on|off)$/i.test(word)) return false;
+    // After a label such as `password` or `pin`, any other word is suspect.
     if (secretHint.test(label) || /licen[cs]e|pin$|code$|serial/i.test(label)) return true;
     if (quantity.test(word)) return false;
-    // Even a number may be a secret if a hidden value takes its place.
+    // Any word may be a secret if a hidden value takes its place. Otherwise, a word is harmless if the successor still
+    // has it, or if it is a plain number.
     return labels.has(label) || !(words.has(word) || isPlainNumber(word));
   });
 }
@@ -63,7 +66,7 @@ function isPlainNumber(word: string): boolean {
   return /^\d{6,12}$/.test(word) && (Number(word) % 100 === 0 || Number(word) % 1024 === 0);
 }
 
-/** Whether `rest` is `text` with something cut out that may be a secret. */
+/** Whether `rest` is `text` with something cut out that may be a secret, as `login bob` is of `login bob s3cret`. */
 export function isCutFrom(rest: string, text: string): boolean {
   // Counts how much of `rest` is found in `text` in the same order, with any gaps.
   let matched = 0;

@@ -1,7 +1,11 @@
 /**
- * Words the arguments and keywords of a task, as in `state  present → latest`, without their secrets. `publishPart`
- * is for a value that differs between two calls of a module, and `publishCall` for a call that only one side makes.
- * Each *leaf*, a scalar in an argument, is treated like a small file by `publish-lines.ts`.
+ * Words the arguments and keywords of a task, as in `state  present → latest`. To *publish* a value is to turn it into
+ * text without its secrets, by the rules in `hiding`. A *call* is one use of a module on one host. `publishPart` is for
+ * a value that differs between the old and the new call, and `publishCall` for a call that only one side makes.
+ *
+ * A *leaf* is a scalar in an argument, as a list of *segments*: plain `text`, the `value` of a `{{ … }}`, or a `hole`
+ * whose value only a run knows. `publish-lines.ts` compares two leaves like small files. `nameOf` gives the text of a
+ * leaf, with the code in place of each hole and secret.
  */
 import type { Call } from '../../analysis/catalog/model.js';
 import type { Argument } from '../../analysis/host-files/model.js';
@@ -44,7 +48,7 @@ import type { SecretPath } from '../model/secret-paths.js';
 import { partsOfCall, typeOfLeaf, type PartChange } from '../files/call-parts.js';
 
 /** The leaves that are secrets because of their keys, such as `password`. */
-const secretsOf = oncePerObject(
+const secretLeavesOf = oncePerObject(
   (call: Call) =>
     new Set(
       Object.values(partsOfCall(call)).flatMap((entries) => [
@@ -53,14 +57,19 @@ const secretsOf = oncePerObject(
     ),
 );
 
-/** The variables that a call uses as secrets. */
+/**
+ * The variables that a call uses as secrets: those in an argument such as `password`, and those after a label inside
+ * any argument, as in `mysql --password={{ pw }}`.
+ */
 export function listSecretsOfCall(call: Call): readonly SecretPath[] {
   const { args, keywords } = partsOfCall(call);
   // A secret `line` or `block` is treated like the text of a secret file: only the last value of each line counts.
-  const lines = new Set([args.get('line'), args.get('block')]);
+  const lineArguments = new Set([args.get('line'), args.get('block')]);
   return [
-    ...[...secretsOf(call)].flatMap((secret) =>
-      listLeaves(secret).flatMap(lines.has(secret) ? listSecretsOfSecretFile : listLabelledSecrets),
+    ...[...secretLeavesOf(call)].flatMap((secret) =>
+      listLeaves(secret).flatMap(
+        lineArguments.has(secret) ? listSecretsOfSecretFile : listLabelledSecrets,
+      ),
     ),
     ...[...args, ...keywords].flatMap(([key, value]) =>
       listLeaves(value).flatMap((leaf) => listRenderedSecrets(leaf, holdsCommand(key, value))),
@@ -78,7 +87,7 @@ function forArgument(hiding: HidingRules, key: string, value: Argument): HidingR
 }
 
 /** A longer pair of values takes a line for each. */
-const maxShort = 90;
+const maxPairLength = 90;
 
 /** The lines for one changed argument or keyword. Empty if the change is nothing that a line could show. */
 export function publishPart(
@@ -91,15 +100,16 @@ export function publishPart(
   // *Checks* are the conditions of `that` in `assert`, and of keywords such as `failed_when`. They are compared as
   // code.
   const checks = mapBoth(calls, (call) => call.checks?.get(label) ?? []);
-  const ofChecks = publishChecks(label, checks, hiding);
-  if (ofChecks.length > 0) return ofChecks;
+  const linesOfChecks = publishChecks(label, checks, hiding);
+  if (linesOfChecks.length > 0) return linesOfChecks;
   const isSecret =
-    (old !== undefined && secretsOf(calls.old).has(old)) ||
-    (current !== undefined && secretsOf(calls.new).has(current));
+    (old !== undefined && secretLeavesOf(calls.old).has(old)) ||
+    (current !== undefined && secretLeavesOf(calls.new).has(current));
   if (isSecret)
     return isSameCode(old, current)
       ? []
       : [line(' ', [label, `${actionOf(old, current)} (not shown)`])];
+  // Changed items come one by one, so a pair of whole lists means that only their order differs.
   if (old?.kind === 'list' && current?.kind === 'list')
     return [line(' ', [label, 'its items change their order'])];
   if (old?.kind === 'leaf' && current?.kind === 'leaf')
@@ -108,18 +118,18 @@ export function publishPart(
       { old: old.segments, new: current.segments },
       forArgument(hiding, keys.join(), old),
     );
-  return publishWholes(
+  return layOutValues(
     label,
     mapBoth(
       change,
       (part, key) =>
-        part && publishWhole(calls[key], part, key, forArgument(hiding, keys.join(), part)),
+        part && publishOnOneLine(calls[key], part, key, forArgument(hiding, keys.join(), part)),
     ),
   );
 }
 
-/** A value that only one side has, or two of different kinds. */
-function publishWholes(
+/** The lines for a value that only one side has, or for two values of different kinds, such as a list and a text. */
+function layOutValues(
   label: string,
   { old, new: current }: Both<string | undefined>,
 ): readonly ChangeLine[] {
@@ -139,21 +149,23 @@ function isSameCode(...leaves: readonly (Argument | undefined)[]): boolean {
   return old !== undefined && old === current;
 }
 
+/** The lines for two leaves that differ. */
 function publishLeaves(
   label: string,
   leaves: Both<readonly Segment[]>,
   hiding: HidingRules,
 ): readonly ChangeLine[] {
   const { shown, remarks } = openTemplates(mapBoth(leaves, asYaml), hiding);
-  const lines = publishOpened(label, leaves, shown, hiding);
+  const lines = layOutChangedLines(label, leaves, shown, hiding);
   return lines.length === 0 ? [] : [...lines, ...remarks.map(remarkLine)];
 }
 
 /**
  * Lays out the changed lines of a leaf: beside its label if they are one or two, and else below it. `shown` are the
- * `leaves` in which each result of `lookup('template', …)` is replaced with the lines of that template.
+ * `leaves` in which each result of `lookup('template', …)` is replaced with the lines of that template. `hiddenRemark`
+ * is empty, or says something like "db_password changed (not shown)".
  */
-function publishOpened(
+function layOutChangedLines(
   label: string,
   leaves: Both<readonly Segment[]>,
   shown: Both<readonly Segment[]>,
@@ -175,7 +187,7 @@ function publishOpened(
   if (second === undefined)
     return [line(first.sign === '~' ? ' ' : first.sign, [label, first.text, hiddenRemark])];
   const isReplacement = third === undefined && first.sign === '-' && second.sign === '+';
-  if (isReplacement && first.text.length + second.text.length <= maxShort)
+  if (isReplacement && first.text.length + second.text.length <= maxPairLength)
     return [arrowLine(label, first.text.trim() || '""', second.text.trim() || '""')];
   if (third === undefined && hiddenRemark === '')
     return lines.map(({ sign, text }) => line(sign, [label, text]));
@@ -187,6 +199,7 @@ function publishOpened(
 
 /** Whether only trailing spaces differ, which a reader could not see in the lines. */
 function changesOnlyLineEnds(lines: readonly ChangeLine[]): boolean {
+  // The old text is all lines but those with `+`, and the new text all but those with `-`.
   const [old = '', current = ''] = ['+', '-'].map((signOfOtherSide) =>
     lines.flatMap(({ sign, text }) => (sign === signOfOtherSide ? [] : `${text}\n`)).join(''),
   );
@@ -202,6 +215,7 @@ function asYaml(segments: readonly Segment[]): readonly Segment[] {
     : segments;
 }
 
+/** The lines of a leaf that only the side `key` has. */
 function publishOneSide(
   segments: readonly Segment[],
   key: SideKey,
@@ -211,13 +225,19 @@ function publishOneSide(
 }
 
 /** A value that only one side has, on one line. */
-function publishWhole(call: Call, argument: Argument, key: SideKey, hiding: HidingRules): string {
-  const inner = (part: Argument): string => publishWhole(call, part, key, hiding);
+function publishOnOneLine(
+  call: Call,
+  argument: Argument,
+  key: SideKey,
+  hiding: HidingRules,
+): string {
+  const inner = (part: Argument): string => publishOnOneLine(call, part, key, hiding);
   if (argument.kind === 'list') return `[${argument.items.map(inner).join(', ')}]`;
   if (argument.kind === 'map')
     return `{${Array.from(argument.entries, ([name, part]) => `${name}: ${inner(part)}`).join(', ')}}`;
+  // An undefined name has no value to hide.
   const isUndefined = argument.segments.length === 1 && argument.segments.every(isUndefinedName);
-  if (secretsOf(call).has(argument) && !isUndefined) return redacted;
+  if (secretLeavesOf(call).has(argument) && !isUndefined) return redacted;
   const lines = publishOneSide(asYaml(argument.segments), key, hiding);
   return lines.map(({ text }) => text.trim()).join(' ⏎ ') || '""';
 }
@@ -243,7 +263,7 @@ export function publishCall(
     ),
   );
   /** Whether an argument has a `{{ … }}`, and differs from that of the other item. */
-  const isOfItem = (name: string, value: Argument): boolean => {
+  const tellsItemsApart = (name: string, value: Argument): boolean => {
     const other = fellow && partsOfCall(fellow).args.get(name);
     const segments = listLeaves(value).flat();
     return (
@@ -252,23 +272,25 @@ export function publishCall(
     );
   };
   const isInLoop = listChain(call.step).some((step) => step.task && findLoop(step.task));
-  const script: ChangeLine[] = [];
+  const scriptLines: ChangeLine[] = [];
+  // The `name=value` of each shown argument. A script goes to `scriptLines` instead.
   const texts = [...partsOfCall(call).args].flatMap(([name, value]) => {
     const isFreeForm = name === 'cmd' || name === '_raw_params';
     const isWritten = task === undefined || isFreeForm || written.has(name);
-    const isShown = isEdited ? isWritten : isInLoop && isOfItem(name, value);
+    const isShown = isEdited ? isWritten : isInLoop && tellsItemsApart(name, value);
     if (!isShown) return [];
+    // The conditions in `that` of an `assert` are shown as code.
     const checks = call.checks
       ?.get(name)
       ?.map((check) => publishCondition(check.written, key, hiding));
     if (checks) return shorten(`${name}=[${checks.join(', ')}]`, 400);
-    const ofArgument = forArgument(hiding, name, value);
-    const mayBeScript = isFreeForm && value.kind === 'leaf' && !secretsOf(call).has(value);
+    const hidingOfArgument = forArgument(hiding, name, value);
+    const mayBeScript = isFreeForm && value.kind === 'leaf' && !secretLeavesOf(call).has(value);
     if (mayBeScript && splitLines(value.segments, true).length > 1) {
-      pushAll(script, publishOneSide(value.segments, key, ofArgument));
+      pushAll(scriptLines, publishOneSide(value.segments, key, hidingOfArgument));
       return [];
     }
-    const text = publishWhole(call, value, key, ofArgument);
+    const text = publishOnOneLine(call, value, key, hidingOfArgument);
     const code = textOf(written.get(name));
     // A list or map with hidden values is shown as the code that gives it.
     const shown =
@@ -277,5 +299,7 @@ export function publishCall(
         : text;
     return shorten(isFreeForm ? shown : `${name}=${shown}`, 160);
   });
-  return texts.length === 0 ? script : [line(' ', [shorten(texts.join(' '), 400)]), ...script];
+  return texts.length === 0
+    ? scriptLines
+    : [line(' ', [shorten(texts.join(' '), 400)]), ...scriptLines];
 }

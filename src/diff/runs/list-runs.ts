@@ -23,8 +23,9 @@ import type { SideOrigin } from '../sides/side.js';
 import { splitBy, unite } from '../model/lists.js';
 
 /**
- * `system` is this machine, and `worded` is the review as it is shown. Its doubts can make the list incomplete too,
- * which the caller decides.
+ * `system` is this machine, and `worded` is the review as it is shown. `calls` is the comparison of the tasks, and is
+ * undefined if they were not compared. The caller may still mark the result as incomplete, for things that the review
+ * could not check.
  */
 export function listRuns(
   system: System,
@@ -37,19 +38,24 @@ export function listRuns(
     return { list: [], isComplete: !calls && worded.changes.length + worded.tasks.length === 0 };
   const side = calls.sides.new;
   const { files } = side;
+  // `isNamed` says that the user has named the playbooks with `--playbook`.
   const { isNamed, playbooks } = side.project();
   const affected = listAffected(calls, worded);
   // Ansible finds `ansible.cfg` only in the working directory, so the commands start in its folder.
-  const home = system.env.ANSIBLE_CONFIG === undefined ? findHome(files.config()) : undefined;
-  const cwd = files.system.realPath(home ?? runFolder(files.system));
-  const toWord = (path: string): string => {
-    const word = isAbsolute(path) ? relativePath(cwd, path) || '.' : path;
-    return word.startsWith('-') ? `./${word}` : word;
+  const configFolder =
+    system.env.ANSIBLE_CONFIG === undefined ? findHome(files.config()) : undefined;
+  const cwd = files.system.realPath(configFolder ?? runFolder(files.system));
+  // A path as the command has it: relative to that folder, and never like an option.
+  const toArgument = (path: string): string => {
+    const argument = isAbsolute(path) ? relativePath(cwd, path) || '.' : path;
+    return argument.startsWith('-') ? `./${argument}` : argument;
   };
-  const sources = listSources(files, origins.new).flatMap((path) => ['-i', toWord(path)]);
-  const extraVars = listExtraFiles(files).flatMap((path) => ['-e', `@${toWord(path)}`]);
+  const sources = listSources(files, origins.new).flatMap((path) => ['-i', toArgument(path)]);
+  const extraVars = listExtraFiles(files).flatMap((path) => ['-e', `@${toArgument(path)}`]);
   // A value of `-e name=value` may be a secret, so the commands leave it out.
   const lacksValues = listExtraVars(files).length > listExtraFiles(files).length;
+  // Makes one command, for the playbooks that it runs. `stops` are their tasks, and `plays` has the affected hosts of
+  // each play. `needs` are the options without which a run does not get to the change.
   const toRun = (group: readonly [AffectedPlaybook, ...AffectedPlaybook[]]): Run => {
     const [{ path }] = group;
     const stops = group.flatMap((playbook) => playbook.stops);
@@ -63,13 +69,14 @@ export function listRuns(
       isNamed && path !== deployPlaybook ? playbooks.map((playbook) => playbook.path) : [path];
     return {
       playbook: isAbsolute(path) ? nameOn(side, path) : path,
+      // The made-up hosts, which stand for those that the inventory lacks, are not listed.
       hosts: hosts.filter((host) => host !== otherHost && !isStandInName(host)),
       limit,
       directory: relativePath(system.realPath(system.cwd), cwd) || '.',
       command: [
         'ansible-playbook',
         ...sources,
-        ...paths.map(toWord),
+        ...paths.map(toArgument),
         ...extraVars,
         ...(limit ? ['--limit', limit] : []),
       ],
@@ -78,18 +85,18 @@ export function listRuns(
       lacksValues,
     };
   };
-  // The playbooks of `--playbook` (`isNamed`) run one after the other, so they are one command. The playbook that
-  // applies the services is a second one.
-  const commands = isNamed
+  // The named playbooks run one after the other, so they are one command. `deployPlaybook`, which applies the services
+  // of a typed inventory, is a second one. Without names, each playbook that `narrowPlaybooks` keeps is a command.
+  const playbooksByCommand = isNamed
     ? splitBy(affected, ({ path }) => path === deployPlaybook)
     : narrowPlaybooks(calls, affected).map((playbook) => [playbook] as const);
   // An entry that is neither a task nor a play stands for something that was not read or compared.
-  const isUnread = worded.tasks.some(
+  const hasUnreadParts = worded.tasks.some(
     ({ kind, status }) => status === 'may change' && kind !== 'task' && kind !== 'play',
   );
   return {
-    list: commands.map(toRun),
-    isComplete: !isUnread && affected.every(({ needs }) => needs.size === 0),
+    list: playbooksByCommand.map(toRun),
+    isComplete: !hasUnreadParts && affected.every(({ needs }) => needs.size === 0),
   };
 }
 

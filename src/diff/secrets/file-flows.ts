@@ -62,12 +62,13 @@ function isTemplate({ path, isInTemplates, isSecret }: TemplatedFile): boolean {
 }
 
 /**
- * Splits a YAML file into its top-level variables, tasks or plays, so that only the parts that mention a name need
- * to be read. A file with aliases stays whole.
+ * Splits a YAML file into its top-level variables, tasks or plays, so that only the parts that mention a name need to
+ * be read. A file with an alias, as in `db: *main`, stays whole.
  */
 export function splitFile(source: TemplatedFile): readonly TemplatedFile[] {
   const { path, text } = source;
   if (isTemplate(source) || !/\.ya?ml$/.test(path) || /: \*\w/.test(text)) return [source];
+  // A map is split before each `key:` at the start of a line, and a list before each `- `.
   const parts = text.split(/^\w+:/m.test(text) ? /\n(?=\w+:\s)/ : /\n(?=- )/);
   return parts.flatMap((part) => (part.includes('{{') ? { ...source, text: part } : []));
 }
@@ -75,35 +76,27 @@ export function splitFile(source: TemplatedFile): readonly TemplatedFile[] {
 /**
  * Reads the secrets, flows and loops of a file. It works on `filled`, the text in which each `{{ … }}`, an *output*, is
  * replaced by a plain word such as `Output0Z`, so that the usual search for secrets applies. `listWritten` turns the
- * outputs in a range back into variables.
+ * outputs in a range back into variables. An `Outline` is a rough tree of YAML: a key with its `scalars` or nested
+ * `parts`.
  */
 export const readFlows = /* @__PURE__ */ oncePerObject((file: TemplatedFile): FileFlows => {
-  const { path, text } = file;
-  const outputs = readOutputs(text);
+  const outputs = readOutputs(file.text);
   const { filled, listWritten } = outputs;
-  // A string in double quotes may hold a whole file, and a secret ends with its line there too. Each `\n` becomes two
-  // line breaks, so that all offsets stay the same.
-  const lines = filled.replaceAll('\\n', '\n\n');
-  // The content of a file such as `.pgpass` has the label `secretFileLabel`, and is narrowed to the last output of each
-  // line.
-  const whole = { key: secretFileLabel, start: 0, end: lines.length };
-  const secretRanges = [
-    ...findWrittenSecrets(lines),
-    ...(isTemplate(file) && (file.isSecret === true || isSecretFile(path)) ? [whole] : []),
-  ]
-    .flatMap((secret) => (secret.key === secretFileLabel ? listLastOutputs(lines, secret) : secret))
-    .sort((left, right) => left.start - right.start);
-  const toPaths = ({
+  const secretRanges = findSecretRanges(file, filled);
+  const listVariables = ({
     key = '',
     ...range
   }: OffsetRange & { readonly key?: string }): readonly SecretPath[] =>
     listWritten(range).map((keys) => ({ keys, label: key || unnamedLabel }));
   const secretsIn = (range: OffsetRange): readonly SecretPath[] =>
-    overlappingRanges(secretRanges, range).flatMap(toPaths);
+    overlappingRanges(secretRanges, range).flatMap(listVariables);
   const flows: Flow[] = [];
   const loops: Loop[] = [];
   const definitions: OffsetRange[] = [];
-  /** `target` is the path of the variable that `value` defines. It is undefined in tasks and plays. */
+  /**
+   * Collects the flows, loops and definitions in a part of the YAML. `target` is the path of the variable that `value`
+   * defines, such as `['db', 'pass']`. It is undefined in tasks and plays.
+   */
   const visit = (value: Outline, target: ValueKeys | undefined): void => {
     if (target === undefined) pushAll(loops, listLoops(value, outputs, secretsIn));
     else {
@@ -113,10 +106,13 @@ export const readFlows = /* @__PURE__ */ oncePerObject((file: TemplatedFile): Fi
     }
     // The path `[]` says that the keys of this map are the names of variables. A list in that position has tasks or
     // plays.
-    const above = definesVariables(value) ? [] : target;
+    const parentPath = definesVariables(value) ? [] : target;
     for (const part of value.parts) {
-      const isTaskOrPlay = above?.length === 0 && part.key === undefined;
-      visit(part, above === undefined || isTaskOrPlay ? undefined : [...above, part.key ?? null]);
+      const isTaskOrPlay = parentPath?.length === 0 && part.key === undefined;
+      visit(
+        part,
+        parentPath === undefined || isTaskOrPlay ? undefined : [...parentPath, part.key ?? null],
+      );
     }
   };
   if (!isTemplate(file)) visit(outlineTokens(filled, scanTokens(filled)), []);
@@ -126,13 +122,29 @@ export const readFlows = /* @__PURE__ */ oncePerObject((file: TemplatedFile): Fi
     overlappingRanges(definitions, secret).some(({ start }) => start >= secret.start - 1) &&
     !outputs.endsWithOutputs(secret);
   return {
-    secrets: secretRanges.filter((secret) => !isComposed(secret)).flatMap(toPaths),
+    secrets: secretRanges.filter((secret) => !isComposed(secret)).flatMap(listVariables),
     flows,
     loops,
   };
 });
 
-/** The secrets in the content of a file that its name calls a secret: the last output of each line. */
+/** The ranges of `filled` that hold secrets, in their order. The `key` of each is its label, such as `password`. */
+function findSecretRanges(file: TemplatedFile, filled: string): readonly WrittenSecret[] {
+  // A string in double quotes may hold a whole file, and a secret ends with its line there too. Each `\n` becomes two
+  // line breaks, so that all offsets stay the same.
+  const lines = filled.replaceAll('\\n', '\n\n');
+  // The content of a file such as `.pgpass` has the label `secretFileLabel`, and is narrowed to the last output of each
+  // line.
+  const wholeFile = { key: secretFileLabel, start: 0, end: lines.length };
+  return [
+    ...findWrittenSecrets(lines),
+    ...(isTemplate(file) && (file.isSecret === true || isSecretFile(file.path)) ? [wholeFile] : []),
+  ]
+    .flatMap((secret) => (secret.key === secretFileLabel ? listLastOutputs(lines, secret) : secret))
+    .sort((left, right) => left.start - right.start);
+}
+
+/** In a file such as `.pgpass`, the secret is the last output of each line, as in `{{ host }}:{{ password }}`. */
 function listLastOutputs(text: string, content: WrittenSecret): readonly WrittenSecret[] {
   return [...text.slice(content.start, content.end).matchAll(/.+/g)].flatMap(
     ({ 0: line, index }) => {
@@ -151,6 +163,7 @@ function definesVariables({ key, parts }: Outline): boolean {
     : /^vars$|(?:^|\.)set_fact$/.test(key);
 }
 
+/** The loops of one task. `loop: "{{ users }}"` gives the flows from `users[*]` into `item` and into `item.value`. */
 function listLoops(
   task: Outline,
   { filled, listWritten }: TemplateOutputs,

@@ -14,7 +14,10 @@ import { createSecretTest, type SecretPath, type SecretTest } from '../model/sec
 import { listSecretTemplates } from './secret-templates.js';
 import { listTags } from './template-outputs.js';
 
-/** `listTemplates` is called when the first value is judged. */
+/**
+ * Returns the test for whether a part of a variable, given by a path such as `['keys', 'main']`, ends up as a secret.
+ * `listTemplates` is called when the first value is judged.
+ */
 export function createLabelTest(listTemplates: () => readonly Source[]): SecretTest {
   const index = once(() => indexTemplates(listTemplates()));
   const testOf = oncePerKey((name) => createSecretTest(findLabelled(name, index())));
@@ -24,9 +27,14 @@ export function createLabelTest(listTemplates: () => readonly Source[]): SecretT
 interface TemplateIndex {
   /** The files that mention a name inside `{{ … }}` or `{% … %}`. */
   readonly listReaders: (name: string) => readonly Source[];
+  /** The files by their base names. */
   readonly byFileName: () => ReadonlyMap<string, readonly Source[]>;
 }
 
+/**
+ * Indexes the files that have a `{{ … }}`. A YAML file is split into its variables or tasks, each of which counts as a
+ * file.
+ */
 function indexTemplates(files: readonly Source[]): TemplateIndex {
   const secretTemplates = listSecretTemplates(files);
   const sources = files
@@ -44,8 +52,9 @@ function indexTemplates(files: readonly Source[]): TemplateIndex {
 }
 
 /**
- * Follows a variable forward into all variables that get its value, collects the secrets among them, and traces
- * those back.
+ * Follows a variable forward into all variables that get its value, collects the secrets among them, and traces those
+ * back. For `keys`, the *flow* `wg_key: "{{ keys.main }}"` leads from its `source` `keys.main` to its `target`
+ * `wg_key`. That is written after `PrivateKey`, so `keys.main` is a secret too.
  */
 function findLabelled(
   variable: string,
@@ -85,6 +94,7 @@ const listCodeWords = /* @__PURE__ */ oncePerObject(
     new Set(listTags(text).flatMap(({ start, end }) => text.slice(start, end).match(/\w+/g) ?? [])),
 );
 
+/** The secrets, flows and loops of a file, by the name of the variable that each reads. */
 const indexByName = /* @__PURE__ */ oncePerObject((file: Source) => {
   const { secrets, flows, loops } = readFlows(file);
   return {
@@ -94,7 +104,10 @@ const indexByName = /* @__PURE__ */ oncePerObject((file: Source) => {
   };
 });
 
-/** Definitions that refer to each other give ever more paths. Past this number, the whole variable counts. */
+/**
+ * Definitions that refer to each other give ever longer paths. Past this number of paths into one variable, the whole
+ * variable counts as a secret.
+ */
 const maxPaths = 100;
 
 /** Adds the variables from which the secrets get their values. */
@@ -103,18 +116,18 @@ function withSources(
   flows: readonly Flow[],
 ): readonly SecretPath[] {
   const byTarget = groupedBy(flows, ({ target }) => target[0]);
-  const all = new Map(secrets.map((secret) => [JSON.stringify(secret), secret]));
-  // The loop also visits the secrets that it adds. `counts` has the number of added paths for each variable.
-  const counts = new Map<unknown, number>();
-  for (const secret of all.values())
+  const secretsByJson = new Map(secrets.map((secret) => [JSON.stringify(secret), secret]));
+  // The loop also visits the secrets that it adds. `pathCounts` has the number of added paths for each variable.
+  const pathCounts = new Map<unknown, number>();
+  for (const secret of secretsByJson.values())
     for (const origin of (byTarget.get(secret.keys[0] ?? null) ?? []).flatMap((flow) =>
       traceBack(flow, secret),
     )) {
-      if (all.has(JSON.stringify(origin))) continue;
-      const count = counts.get(origin.keys[0]) ?? 0;
+      if (secretsByJson.has(JSON.stringify(origin))) continue;
+      const count = pathCounts.get(origin.keys[0]) ?? 0;
       const added = count < maxPaths ? origin : { ...origin, keys: origin.keys.slice(0, 1) };
-      counts.set(origin.keys[0], count + 1);
-      all.set(JSON.stringify(added), added);
+      pathCounts.set(origin.keys[0], count + 1);
+      secretsByJson.set(JSON.stringify(added), added);
     }
-  return [...all.values()];
+  return [...secretsByJson.values()];
 }

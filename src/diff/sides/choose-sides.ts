@@ -2,15 +2,16 @@
  * The first step of `diff`: decides from the command line which inventories are compared, and finds the old and the new
  * side of each.
  *
- *     diff main...HEAD            all environments of the project, or its only one
- *     diff -i prod main...HEAD    the inventory that is named
- *     diff old/ new/              the inventories of two copies of a project
+ *     diff main...HEAD            all inventories of the project, or its only one    chooseAll, else chooseOne
+ *     diff -i prod main...HEAD    the inventory that is named                        chooseOne
+ *     diff old/ new/              the inventories of two copies of a project         chooseProjects
  *
  * An inventory may be on one side only, be kept out of Git, or be missing. In the last case, made-up hosts later stand
  * in for its hosts.
  *
- * The functions below return a `Choice`: the inventories, a refusal, or another project in which to start again. If a
- * step such as `findPairs` returns one in place of its own result (`isChoice`), that settles the matter.
+ * The functions below return a `Choice`: the inventories, an error, or another project in which to start again. A
+ * *pair* is one inventory with its two sides. `findPairs` searches for pairs, but may return a `Choice` instead
+ * (`isChoice`), which then settles the matter.
  */
 import { dirname, isAbsolute, resolve } from 'node:path';
 import { openAnalysis } from '../../analysis/analysis.js';
@@ -63,8 +64,8 @@ export async function chooseSides(here: System, asked: SideChoiceRequest): Promi
 }
 
 /**
- * `sorted` has the operands, split into paths and revisions. `areSides` says that its two paths are the old and the new
- * side.
+ * `sorted` has the operands, split into paths and revisions. Its `areSides` says that the two paths are the old and the
+ * new side, and `areSeveral` that the command line names more than one inventory and its sides.
  */
 async function chooseInProject(
   machine: Machine,
@@ -93,8 +94,8 @@ async function chooseInProject(
 }
 
 /**
- * Chooses all environments of the project. Undefined if the user names an inventory, or if the project has no default
- * inventory, or no other one beside it.
+ * Chooses all inventories of the project. Undefined if the user names an inventory, with `-i`, a path or `REV:PATH`, or
+ * if the project has no default inventory, or no other one beside it.
  */
 async function chooseAll(
   machine: Machine,
@@ -107,11 +108,11 @@ async function chooseAll(
     listNamed(system, [...options.files, ...sorted.paths]).length > 0 ||
     sorted.revisions.some((revision) => revision.includes(':'));
   if (namesInventory) return undefined;
-  const usual = findEnvironment(system, { ...options, scriptPath });
-  if (!usual.ok) return undefined;
+  const defaultInventory = findEnvironment(system, { ...options, scriptPath });
+  if (!defaultInventory.ok) return undefined;
   const pairs = await findPairs(machine, request, sorted, { recursive: true });
   if (isChoice(pairs) || pairs.length < 2) return undefined;
-  const mainSources = [...usual.value.sources, ...usual.value.typed]
+  const mainSources = [...defaultInventory.value.sources, ...defaultInventory.value.typed]
     .filter(isAbsolute)
     .map((path) => followFolders(system, path));
   const main = pairs.find((pair) => isMain(pair, { mainSources }));
@@ -122,8 +123,11 @@ async function chooseAll(
   if (main === undefined || (hasOneOnEachSide && main.old.environment === undefined))
     return undefined;
   // `--run-sources` is meant only for the default inventory, so the others are marked as not asked for.
-  const marked = pairs.map((pair) => ({ ...pair, member: markUnasked(pair.member, mainSources) }));
-  return { kind: 'inventories', pairs: marked, mainSources, areRequired: false };
+  const markedPairs = pairs.map((pair) => ({
+    ...pair,
+    member: markUnasked(pair.member, mainSources),
+  }));
+  return { kind: 'inventories', pairs: markedPairs, mainSources, areRequired: false };
 }
 
 /**
@@ -139,9 +143,12 @@ async function chooseProjects(
   const origins = findProjectSides(machine, words, request);
   if (origins !== undefined) return await chooseSole(machine.system, origins);
   if (forbidsSearch(request)) return await chooseOne(machine, request);
-  const listed = await findPairs(machine, request, sorted, { recursive: true, areProjects: true });
-  if (isChoice(listed)) return listed;
-  const pairs = listed.map(dropEmptyFolders);
+  const searchedPairs = await findPairs(machine, request, sorted, {
+    recursive: true,
+    areProjects: true,
+  });
+  if (isChoice(searchedPairs)) return searchedPairs;
+  const pairs = searchedPairs.map(dropEmptyFolders);
   const [only, second] = pairs;
   return only !== undefined && second === undefined
     ? await chooseSole(machine.system, withMissingSources(only))
@@ -163,6 +170,7 @@ function isOneEnvironment(
   const named = [...files, ...paths];
   if (revisions.length > 2 || named.length === 0) return false;
   if (recursive && named.some(isFolder)) return false;
+  // The folders of the values of `-i`, or else that of the first path.
   const folders = new Set((files.length > 0 ? files : paths.slice(0, 1)).map(folderOf));
   return paths.every((path) => folders.has(folderOf(path)));
 }
@@ -178,18 +186,19 @@ async function chooseOne(
 ): Promise<Choice> {
   const usual = await findUsualSides(machine, request, words);
   if (isChoice(usual)) return usual;
+  // `origins` says where each side comes from, and `located` is the inventory as this machine has it.
   const { origins, located } = usual;
   const environment = located.ok ? located.value : undefined;
-  // True if `-i` or a setting names the inventory, and no search has found it.
+  // True if `-i` or a setting names the inventory, and it does not come from a search.
   const isNamed = environment?.origin !== 'found' && request.isGuessed !== true;
   // The *private* sources are those that are kept out of Git. They are read from this machine, but never for a published
   // review. If neither side has any part of the inventory, they are read only if it is named.
   const readsPrivate = !request.options.play.isPublished && (isNamed || !isAbsent(origins));
-  const completed = mayComplete(request, usual, isNamed)
+  const withPrivate = mayAddPrivateSources(request, usual, isNamed)
     ? withPrivateSources(machine, origins, environment, readsPrivate)
     : undefined;
-  if (completed !== undefined || !isAbsent(origins))
-    return await chooseSole(machine.system, completed ?? origins);
+  if (withPrivate !== undefined || !isAbsent(origins))
+    return await chooseSole(machine.system, withPrivate ?? origins);
   return (
     (await searchInstead(machine, request, usual)) ?? refuseAbsent(machine.system, request, usual)
   );
@@ -199,13 +208,15 @@ async function chooseOne(
  * Whether the sides may get the private sources of the inventory, which are kept out of Git. If neither side has any
  * part of the inventory, that is only worth it if something else can differ, such as the tasks of playbooks.
  */
-function mayComplete(
+function mayAddPrivateSources(
   { options }: SideChoiceRequest,
   { origins, hasPaths, areSidesNamed }: UsualSides,
   isNamed: boolean,
 ): boolean {
+  // With `REV:PATH` or two paths, the sides have just what the operands name.
   if (areSidesNamed) return false;
   if (!isAbsent(origins)) return true;
+  // From here on, neither side has the inventory (`isAbsent`).
   if (hasPaths) return options.play.asksForTasks;
   const { files } = origins.new.analysis;
   return isNamed || hasPlaybooks(files, files.system.realPath(runFolder(files.system)));

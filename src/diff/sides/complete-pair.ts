@@ -1,7 +1,11 @@
 /**
- * Prepares an inventory that a search has found, but whose hosts the two sides do not have. Its sources may be kept out
- * of Git, or its folder may hold nothing but `group_vars`. A source that ends up missing is later replaced by made-up
- * hosts.
+ * Prepares an inventory that a search has found, but whose hosts neither side of `diff` has. For example, `prod/hosts`
+ * may be in `.gitignore`, or `prod/` may hold nothing but `group_vars`. A source that ends up missing is later replaced
+ * by made-up hosts.
+ *
+ * A *pair* is one inventory with its `old` and `new` side. The `environment` of a side lists its sources, and is
+ * undefined if the side lacks the inventory. If both lack it, the pair is *absent*. `expected` has the environment that
+ * each side would have if its sources existed.
  */
 import { join } from 'node:path';
 import { listSourceFiles, readIgnoredNames } from '../../ansible/environments/source-folders.js';
@@ -20,16 +24,18 @@ import { narrowEnvironment } from '../../analysis/discover/member.js';
 import { listTypedSources } from '../../ansible/environments/configured-sources.js';
 
 /**
- * Lets both sides read the sources that are kept out of Git from this machine. For a published review, it withholds
- * them instead.
+ * Lets both sides read the sources that are kept out of Git from this machine. For a published review, in Markdown,
+ * those sources are withheld instead.
  */
 export function settlePrivateSources(
   machine: Machine,
   pair: InventoryPair,
   { play }: Pick<SideOptions, 'play'>,
 ): InventoryPair {
+  // `member` is the inventory as the search has found it.
   const environment = narrowEnvironment(pair.member);
-  // A search in the revisions cannot tell that an ignored source is typed.
+  // The search has only read the revisions, so it cannot tell that an ignored source is a typed inventory. This machine
+  // can.
   const typed =
     environment.typed.length > 0
       ? environment.typed
@@ -48,7 +54,7 @@ export function dropEmptyFolders(pair: InventoryPair): InventoryPair {
   return {
     ...pair,
     ...mapBoth(pair, (origin) => ({ ...origin, environment: undefined })),
-    // `expected` has the sources that each side should have. A folder becomes a made-up file in it, which is missing.
+    // Each folder is replaced by a made-up file in it, `noInventory`, so that the source counts as missing.
     expected: mapBoth(pair.expected, (environment) => ({
       ...environment,
       sources: environment.sources.map((path) => (isFolder(path) ? join(path, noInventory) : path)),
@@ -57,8 +63,8 @@ export function dropEmptyFolders(pair: InventoryPair): InventoryPair {
 }
 
 /**
- * Whether its folders have no file of hosts, although the project needs one. It needs none if all plays are for
- * `localhost`.
+ * Whether the folders of the inventory have no file of hosts, although the project needs one. It needs none if all
+ * plays are for `localhost`.
  */
 export function lacksHosts(system: System, pair: InventoryPair): boolean {
   if (!hasOnlyEmptyFolders(pair)) return false;

@@ -42,50 +42,60 @@ export function warnOfLostInventory(
   return { ...comparison, warnings: [warning, ...(comparison.warnings ?? [])] };
 }
 
-/** Returns the warning if an `ansible.cfg` names the inventory on the old side, and the change has broken that link. */
+/**
+ * Returns the warning if an `ansible.cfg` names the inventory on the old side, and the change has broken that link.
+ * There are three cases, which are numbered below.
+ */
 export function findLostInventory(origins: Both<SideOrigin>): DescribedWarning | undefined {
   const { old, new: current } = origins;
   if (old.environment?.origin !== 'configured') return undefined;
-  const before = old.analysis.files.withConfig(old.environment.config).config();
-  const setting = before.get(settings.DEFAULT_HOST_LIST);
+  const oldConfig = old.analysis.files.withConfig(old.environment.config).config();
+  const oldSetting = oldConfig.get(settings.DEFAULT_HOST_LIST);
   // The setting must come from the file, and not from an environment variable.
-  if (setting === undefined || setting.origin !== before.file?.path) return undefined;
+  if (oldSetting === undefined || oldSetting.origin !== oldConfig.file?.path) return undefined;
   const system = systemOf(current);
   // Two copies of a project have different roots.
   const roots = mapBoth(origins, (origin) => runFolder(systemOf(origin)));
   const toNewSide = (path: string): string => movePath(path, roots.old, roots.new);
-  const path = toNewSide(setting.origin);
+  const path = toNewSide(oldSetting.origin);
   if (!system.kindOf(path) && mayLackConfig(current, path)) return undefined;
-  const after = readSettingsFile(system, path);
-  // The sources that the file names on the new side.
-  const named = after.get(settings.DEFAULT_HOST_LIST)?.value ?? [];
+  const newConfig = readSettingsFile(system, path);
+  const newSources = newConfig.get(settings.DEFAULT_HOST_LIST)?.value ?? [];
   const exists = (source: string): boolean => system.kindOf(source) !== undefined;
-  const oldSources = setting.value.filter((source) => systemOf(old).kindOf(source)).map(toNewSide);
+  const oldSources = oldSetting.value
+    .filter((source) => systemOf(old).kindOf(source))
+    .map(toNewSide);
   // The sources that are still there, but that the setting has ceased to name.
   const dropped = oldSources.filter(
-    (source) => exists(source) && !isNamedBy(system, named, source),
+    (source) => exists(source) && !isNamedBy(system, newSources, source),
   );
   // The named sources that are missing. One that Git would not track may well exist where Ansible runs.
-  const nonexistent = named.filter((source) => !exists(source) && !isKeptOutOfGit(current, source));
+  const nonexistent = newSources.filter(
+    (source) => !exists(source) && !isKeptOutOfGit(current, source),
+  );
   const quote = (paths: readonly string[]): string =>
     `\`${describeEnvironment(system, { sources: paths })}\``;
   const file = `\`${displayName(system, path)}\``;
   const warn = (description: string): DescribedWarning => ({
     code,
-    span: locateSetting(current, path, after.file),
+    span: locateSetting(current, path, newConfig.file),
     description,
   });
-  if (dropped.length > 0 && named.length === 0)
+  // 1. The setting or its file is removed.
+  if (dropped.length > 0 && newSources.length === 0)
     return warn(
-      `${file} ${after.file ? 'no longer names' : 'is removed, and it named'} the inventory ${quote(dropped)}, which is still there. Without -i, Ansible finds none of its hosts.`,
+      `${file} ${newConfig.file ? 'no longer names' : 'is removed, and it named'} the inventory ${quote(dropped)}, which is still there. Without -i, Ansible finds none of its hosts.`,
     );
-  // The missing sources that the change has written into the setting.
-  const added = nonexistent.filter((source) => !setting.value.map(toNewSide).includes(source));
-  if (dropped.length > 0 && added.length > 0)
+  // 2. The setting now names another source, which does not exist, as after a typo.
+  const addedNonexistent = nonexistent.filter(
+    (source) => !oldSetting.value.map(toNewSide).includes(source),
+  );
+  if (dropped.length > 0 && addedNonexistent.length > 0)
     return warn(
-      `${file} names ${quote(added)}, which does not exist, in place of the inventory ${quote(dropped)}, which is still there.`,
+      `${file} names ${quote(addedNonexistent)}, which does not exist, in place of the inventory ${quote(dropped)}, which is still there.`,
     );
-  const namesOnlyMissing = nonexistent.length === named.length;
+  // 3. The inventory is moved or removed, and the setting still names it.
+  const namesOnlyMissing = nonexistent.length === newSources.length;
   if (namesOnlyMissing && nonexistent.some((source) => oldSources.includes(source)))
     return warn(
       `${file} still names the inventory ${quote(nonexistent)}, which is no longer there.`,

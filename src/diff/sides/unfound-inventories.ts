@@ -9,7 +9,10 @@ import type { Machine } from './snapshots.js';
 import { pickUnusualInventories } from '../../ansible/environments/find-environments.js';
 import type { InventoryPair } from './pair-inventories.js';
 
-/** Returns the names of those files. They belong to none of the `compared` inventories, nor to any that `--recursive` would find. */
+/**
+ * Returns the names of those files. They belong to none of the `compared` inventories, nor to any that `--recursive`
+ * would find.
+ */
 export function listUnfoundInventories(
   { system, analysis }: Machine,
   compared: readonly InventoryPair[],
@@ -18,15 +21,17 @@ export function listUnfoundInventories(
   const hasSource = ({ sources }: Environment, path: string): boolean =>
     sources.some((source) => isWithin(system.realPath(source), system.realPath(path)));
   const changed = compared[0]?.changed.filter((path) => isWithin(root, path)) ?? [];
-  const edited = pickUnusualInventories(
+  // The changed files whose names and content are those of an inventory. The last argument leaves out the compared
+  // ones.
+  const lookalikes = pickUnusualInventories(
     analysis.files,
     root,
     changed,
     (path) => !compared.some(({ member }) => hasSource(member.environment, path)),
   );
-  if (edited.length === 0) return [];
-  const findable = analysis.listEnvironments(runFolder(system));
-  return edited
-    .filter((path) => !findable.some((environment) => hasSource(environment, path)))
+  if (lookalikes.length === 0) return [];
+  const foundByRecursive = analysis.listEnvironments(runFolder(system));
+  return lookalikes
+    .filter((path) => !foundByRecursive.some((environment) => hasSource(environment, path)))
     .map((path) => displayName(system, path));
 }

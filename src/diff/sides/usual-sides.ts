@@ -1,6 +1,8 @@
 /**
- * Finds the two sides of the inventory that the command line names, or else of the default one, which a command such as
- * `get` would read. It does not search for other inventories. If it fails, it says why.
+ * Finds the old and the new side of the one inventory that `diff` compares in the usual case: the one that the command
+ * line names, or else the default one, which a command such as `get` would read. For `diff -i prod main`, these are
+ * `prod` at the revision `main` and `prod` in the working tree. It does not search for other inventories. If it fails,
+ * it says why.
  */
 import { resolve } from 'node:path';
 import { findThroughLink } from '../../ansible/environments/find-inventory.js';
@@ -24,6 +26,7 @@ import { mainSourceOf } from './side.js';
 import { fail, type Result } from '../../base/data/result.js';
 
 export interface UsualSides {
+  /** Where each side comes from, such as a revision, and the inventory that it has. */
   readonly origins: Origins;
   /** The inventory as this machine has it, or the error which says that it has none. */
   readonly located: Result<Environment, Diagnostic>;
@@ -35,6 +38,7 @@ export interface UsualSides {
   readonly isDefault: boolean;
 }
 
+/** `operands` are the revisions and paths of the command line, and `files` are the values of `-i`. */
 export async function findUsualSides(
   machine: Machine,
   { scriptPath, options, explainNotFound, noteLeftOutSources }: SideChoiceRequest,
@@ -46,37 +50,42 @@ export async function findUsualSides(
     const served = findThroughLink(system, resolve(system.cwd, file));
     return served !== undefined && 'path' in served ? served.path : file;
   });
-  const comparison = comparisonOf(system, operands, options.git);
+  // The operand of each side: a revision, a path or the working tree.
+  const sideOperands = comparisonOf(system, operands, options.git);
   const search = { scriptPath, hasPassword: options.hasPassword, files };
   const locate = (words: readonly string[]): UsualSides['located'] => {
     const located = findEnvironment(system, { ...search, files: words });
     return located.ok ? located : fail(explainNotFound(system, located.error, words[0]));
   };
-  const paths = listPathOperands(comparison);
+  const paths = listPathOperands(sideOperands);
   // If both operands are paths, Git is not involved, and each of them must lead to an inventory.
-  const checked = files.length === 0 && paths.length === 2 ? paths : [];
-  const errors = checked
+  const pathsToCheck = files.length === 0 && paths.length === 2 ? paths : [];
+  const errors = pathsToCheck
     .map((path) => locate([path]))
     .flatMap((located) => (located.ok ? [] : located.error));
   if (errors.length > 0) return refusal(errors);
   const located = locate([...files, ...paths]);
+  // The default inventory of this machine, if nothing is named.
   const onDisk = files.length + paths.length === 0 && located.ok ? located.value : undefined;
+  // Tell the user if Ansible would use another inventory than the one that was found, and if other sources in the
+  // folder of a typed inventory are not read.
   if (onDisk?.origin === 'found') notifyOfOtherInventory(system, onDisk.sources[0] ?? '');
   for (const file of files.length === 1 ? files : paths) noteLeftOutSources(system, file);
   // A side that is no path itself has a `path` if it was written as `REV:PATH`.
   const areSidesNamed =
     paths.length === 2 ||
-    [comparison.old, comparison.new].some((side) => 'path' in side && side.path);
+    [sideOperands.old, sideOperands.new].some((side) => 'path' in side && side.path);
   const hasPaths = paths.length > 0 || areSidesNamed;
-  const opened = await findSides(machine, comparison, {
+  const sides = await findSides(machine, sideOperands, {
     ...search,
     onDisk,
     purpose: options.play,
     // An inventory that `-i` or a setting names may lie outside any repository.
     mayLackHistory: !hasPaths && located.ok && located.value.origin !== 'found',
   });
-  if (!opened.ok) return refusal(opened.error);
-  const origins = opened.value;
+  if (!sides.ok) return refusal(sides.error);
+  const origins = sides.value;
+  // The inventory may lie in a submodule that lacks the commit which a side has recorded.
   const unfetched = explainUnfetched(system, origins);
   if (unfetched !== undefined) return refusal(unfetched);
   const isDefault = !hasPaths && listNamed(system, files).length === 0;
@@ -89,9 +98,11 @@ export function refuseAbsent(
   { file }: SideChoiceRequest,
   { located, origins: { old, new: current } }: UsualSides,
 ): FailedChoice {
+  // `target` is the place where a side would have the inventory.
   const path = located.ok ? (mainSourceOf(located.value) ?? '') : current.target;
   const kind = system.kindOf(path);
   const isOnDisk = located.ok ? kind !== undefined : kind === 'file';
+  // The inventory is on the disk, and yet the working tree side lacks it. So Git must ignore it.
   if (current.kind === 'working tree' && isOnDisk) {
     const problem = `Git ignores the inventory \`${displayName(system, path)}\`, so no revision has it`;
     const help = 'commit it, or compare two files or folders: `diff OLD NEW`';

@@ -1,7 +1,12 @@
 /**
  * If the hosts of an inventory are not known, `diff` compares made-up hosts, the *stand-ins*. This decides which there
- * are. Both sides get the same: one for each group that a play names, one that is in none of these, and the *guests*,
- * which stand for other groups and hosts whose variables the change concerns.
+ * are. Both sides get the same:
+ *
+ * - one for each group that a play names, so that `hosts: web:db` gives a host of `web` and a host of `db`;
+ * - one that is in none of these groups;
+ * - the *guests*, for groups and hosts that no play names, but whose variables the change concerns.
+ *
+ * A *term* is one name or wildcard in the `hosts` pattern of a play, such as `web` in `web:!db`.
  * Loads late: only a project whose hosts are not known needs it.
  */
 import type { PlayRun } from '../../analysis/traces/steps.js';
@@ -29,9 +34,10 @@ interface StandInPlan extends UnknownHosts {
 
 /** `sides` have only the hosts of the sources that can be read. `inGit` has the paths that Git shows as changed. */
 export function planStandIns(sides: Both<PlaySide>, inGit: readonly string[]): StandInPlan {
+  // The groups and hosts that have variables.
   const owners = listOwners(sides);
   const edited = readEditedText(sides, inGit, owners);
-  // The runs of the plays in playbooks. A play with a `service` is generated from a typed inventory, and is left out.
+  // The plays of the playbooks. A play with a `service` is generated from a typed inventory, and is left out.
   const runs = mapBoth(sides, (side) =>
     side
       .plays()
@@ -39,8 +45,8 @@ export function planStandIns(sides: Both<PlaySide>, inGit: readonly string[]): S
       .planned.flatMap((planned) => (planned.play.service ? [] : planned.open().run)),
   );
   const patterns = mapBoth(runs, (list) => new Set(list.map(({ play }) => patternOf(play))));
-  const byPattern = new Map<string, readonly StandInHost[]>();
-  // For each term of a pattern, such as `web` in `web:!db`: the patterns that have it, and how they use it.
+  const standInsByPattern = new Map<string, readonly StandInHost[]>();
+  // For each term, the patterns that have it and how they use it: `db` may have `excluded web:!db`.
   const usesByTerm = new Map<string, Set<string>>();
   for (const key of ['new', 'old'] as const) {
     const resolve = createTermResolver(sides[key], owners);
@@ -51,23 +57,26 @@ export function planStandIns(sides: Both<PlaySide>, inGit: readonly string[]): S
           memo(usesByTerm, term, () => new Set()).add(`${usage} ${pattern}`);
       const isEdited = !patterns[otherOf(key)].has(pattern);
       const standIns = listForPlay(run, resolve, isEdited);
-      byPattern.set(pattern, distinct([...(byPattern.get(pattern) ?? []), ...standIns]));
+      standInsByPattern.set(
+        pattern,
+        distinct([...(standInsByPattern.get(pattern) ?? []), ...standIns]),
+      );
     }
   }
-  const withVariables = new Set(namesOf(owners));
-  const hasStaticSource = sides.new.inventory.sourceFiles.length > 0;
-  // Groups with the same key can share a stand-in. A source that can be read may tell any two apart, so there is no key
-  // then.
-  const keyOfPlays = (group: string): string | undefined =>
-    hasStaticSource || withVariables.has(group)
+  const namesWithVariables = new Set(namesOf(owners));
+  const hasReadableSource = sides.new.inventory.sourceFiles.length > 0;
+  // Groups that the plays use in the same way get the same key, and share a stand-in. A group gets no key if it has
+  // variables, or if a readable source of the inventory may give it some.
+  const sharingKeyOf = (group: string): string | undefined =>
+    hasReadableSource || namesWithVariables.has(group)
       ? undefined
       : [...(usesByTerm.get(group) ?? [])].join('\n');
-  const ofPlays = [...byPattern.values()].flat();
+  const ofPlays = [...standInsByPattern.values()].flat();
   const { guests, leftOut } = inviteGuests(sides, { owners, edited, ofPlays });
   return {
     standIns: distinct([
       { name: hostOfNoGroup, groups: [] },
-      ...joinAlike(distinct(ofPlays), keyOfPlays),
+      ...joinAlike(distinct(ofPlays), sharingKeyOf),
       ...listMovedChildren(sides),
       ...guests,
     ]),
@@ -98,17 +107,17 @@ function inGroups(groups: readonly string[]): readonly StandInHost[] {
 
 /**
  * One stand-in serves the groups that have no variables and are in the same plays, as `a` and `b` may be with
- * `hosts: a:b`. `keyOfPlays` is equal for such groups, and undefined for one that has or may have variables.
+ * `hosts: a:b`. `sharingKeyOf` is equal for such groups, and undefined for one that has or may have variables.
  */
 function joinAlike(
   standIns: readonly StandInHost[],
-  keyOfPlays: (group: string) => string | undefined,
+  sharingKeyOf: (group: string) => string | undefined,
 ): readonly StandInHost[] {
   const alike = splitBy(standIns, (standIn) => {
     const [group = '', otherGroup] = standIn.groups;
-    const isPlain = isStandInName(standIn.name) && otherGroup === undefined;
+    const isOfOneGroup = isStandInName(standIn.name) && otherGroup === undefined;
     // A stand-in without a key is its own key, and so stays alone.
-    return (isPlain ? keyOfPlays(group) : undefined) ?? standIn;
+    return (isOfOneGroup ? sharingKeyOf(group) : undefined) ?? standIn;
   });
   return alike.map(([first, ...absorbed]) => ({
     ...first,
@@ -149,6 +158,7 @@ function listForPlay(
     ? excluded.flatMap(resolve).filter(({ kind }) => kind === 'host_vars')
     : [];
   return [
+    // One stand-in for each added group or host, or else one for the required groups alone.
     ...targets.flatMap(({ kind, name }) =>
       kind === 'host_vars' ? { name, groups: requiredGroups } : inGroups([name, ...requiredGroups]),
     ),
@@ -160,7 +170,8 @@ function listForPlay(
 
 /**
  * Returns a function that gives the groups and hosts of a term. A name is that of a host if it has `host_vars` or a
- * dot. A wildcard stands for those with variables that fit it, or else for a group with that very name.
+ * dot. A wildcard such as `web*` stands for the groups and hosts that fit it and have variables (`owners`), or else for
+ * a group with that very name.
  */
 function createTermResolver(
   side: PlaySide,
@@ -177,6 +188,7 @@ function createTermResolver(
       realHosts.has(term) ||
       addedByTasks.some((created) => canCreate(created, term));
     if (needsNone) return [];
+    // A plain name, without a wildcard.
     if (!/[*?[]/.test(term))
       return [
         byName.get(term) ?? { kind: term.includes('.') ? 'host_vars' : 'group_vars', name: term },

@@ -1,13 +1,14 @@
 /**
- * Compares the tasks of both sides, for each playbook and host. The *catalog* of a side says which *calls* of modules
- * each task makes on each host. For each playbook:
+ * Finds the tasks that do something else after a change, for each playbook and host. If `port` changes in
+ * `group_vars/web.yml`, it evaluates the tasks that may read `port` for the hosts of `web`, on both sides. The
+ * *catalog* of a side does that evaluation: it gives the *calls*, the uses of a module that a task makes on a host. For
+ * each playbook:
  *
- * 1. The tasks of both sides are lined up in *rows*.
+ * 1. The tasks of both sides are lined up in *rows*, like the lines of a side-by-side diff.
  * 2. The *causes*, which are the changed variables, groups, files and tasks, are followed to the rows that they reach.
  * 3. These rows are evaluated and compared for each host, as far as the limit on the work allows.
  *
- * Each side of a row holds a *stop*, a place at which a host may call something. A stop belongs to a *step*, which is a
- * task or the start of a play, role or file. A set of causes is a bit mask. The result holds secrets.
+ * The result holds secrets.
  */
 import { createDigests } from '../../analysis/host-files/digests.js';
 import { itemAt, pushAll } from '../../base/data/arrays.js';
@@ -39,6 +40,7 @@ export interface WorkRequest {
   /** False to evaluate every call. The output is the same. */
   readonly skips: boolean;
   readonly work: ReviewWork;
+  /** Set with `--fail-on`: the test for a difference that may make the command fail. */
   readonly mayStopGate: CatalogDiff['mayStopGate'];
 }
 
@@ -74,8 +76,10 @@ export function compareCatalogs(
   const mayEvaluate = startWork(result);
   const { isOverLimit, isPastGate } = result.work;
   for (const pair of pairPlaybooks(sides, catalogs, edits, skips)) {
+    // 1. A *stop* is a place at which a host may call something, such as a task. Each side of a row has at most one.
     result.work.countStops(pair.stops.old.length + pair.stops.new.length);
     const { rows, resolve } = align(pair.stops);
+    // 2. `reach.byRow` has the causes of each row, as a bit mask.
     const filter = createCauseFilter(pair, rows, edits, result);
     const reach = findReach(sides, edits, pair, { rows, filter, isOverLimit });
     const aligned = {
@@ -85,9 +89,11 @@ export function compareCatalogs(
       comparer: createComparer(result, resolve),
     };
     result.playbooks.push(aligned);
+    // 3. Evaluate and compare those rows.
     comparePlaybook({
       ...aligned,
       ...reach,
+      // The causes of each row again, as if the lookups that only Ansible can run read no variable.
       reachWithoutLookups: once(() =>
         findReach(sides, edits, pair, { rows, filter, ignoredWord: anyByLookup }),
       ),
@@ -100,39 +106,48 @@ export function compareCatalogs(
       mayEvaluate,
     });
   }
+  // A changed variable or file that shows nowhere yet may be read by tasks that every host skips.
   if (areHostsKnown(sides.new)) compareSkippedReaders(result, edits.origins);
   return result;
 }
 
+/**
+ * Adds the differences of one playbook to the result: those of each host, and then those in the order between hosts.
+ */
 function comparePlaybook(playbook: PlaybookComparison): void {
   const { edits, skips, rows, byRow, hosts, result } = playbook;
   const reachedRows = [...rows.keys()].filter((row) => !skips || byRow[row] !== noCauses);
   noteCauses(playbook);
-  const start = result.differences.length;
-  const ofAnyRow = unionOf(byRow);
+  const firstOfPlaybook = result.differences.length;
+  const causesOfAllRows = unionOf(byRow);
   // A renamed host is compared once, under its new name.
   const formerNames = new Set(hosts.map((host) => edits.formerNames.get(host)));
   for (const host of hosts) {
-    if (
-      formerNames.has(host) ||
-      (skips && commonOf(ofAnyRow, edits.origins.ofHost(host)) === noCauses)
-    )
-      continue;
+    if (formerNames.has(host)) continue;
+    // No cause that reaches a row concerns this host.
+    if (skips && commonOf(causesOfAllRows, edits.origins.ofHost(host)) === noCauses) continue;
     const rowsOfHost = reachedRows.filter((row) => isWanted(playbook, row, host));
     if (rowsOfHost.length > 0)
       pushAll(result.differences, compareInLimit(playbook, host, rowsOfHost));
   }
-  pushAll(result.differences, listMovesBetweenHosts(playbook, result.differences.slice(start)));
+  pushAll(
+    result.differences,
+    listMovesBetweenHosts(playbook, result.differences.slice(firstOfPlaybook)),
+  );
 }
 
-/** Notes the causes of each step whose row a cause reaches, or that only one side has. */
+/**
+ * Notes in the result which causes reach each *step*, that is, each task and each start of a play, role or file. A step
+ * is also `touched` if only one side has it, or if a changed file reaches it.
+ */
 function noteCauses({ rows, byRow, edits, result }: PlaybookComparison): void {
-  const ofFiles = edits.origins.select(({ kind }) => kind === 'file');
+  const changedFiles = edits.origins.select(({ kind }) => kind === 'file');
   for (const [index, row] of rows.entries()) {
     const causes = byRow[index] ?? noCauses;
     if (causes === noCauses && isOnBothSides(row)) continue;
     for (const { step } of listPresent<Stop>(row)) {
-      if (!isOnBothSides(row) || commonOf(causes, ofFiles) !== noCauses) result.touched.add(step);
+      if (!isOnBothSides(row) || commonOf(causes, changedFiles) !== noCauses)
+        result.touched.add(step);
       result.causes.set(step, causes | (result.causes.get(step) ?? noCauses));
     }
   }
@@ -152,8 +167,9 @@ function isWanted(playbook: PlaybookComparison, row: number, host: string): bool
 }
 
 /**
- * Past the limit, the rows next to an edit get a further allowance of work. It is separate from that of `mayEvaluate`,
- * which a single step may have used up. All playbooks share it.
+ * `startWork` opens a small allowance of work beyond the limit, and returns the test for whether any is left. The rows
+ * next to an edit get an allowance of their own, because a single step may have used up that of `mayEvaluate`. All
+ * playbooks share it.
  */
 const startNearRows = oncePerObject(startWork);
 
@@ -176,11 +192,14 @@ function compareInLimit(
   if (limit === undefined) return compareAll();
   if (limit === 'calls' && result.mayStopGate) {
     if (!playbook.mayEvaluate(step, host)) return [];
+    // `shown` notes that the host was compared, but that not all its differences are shown.
     leaveOut(result, 'shown', step, host);
     return compareAll().filter(result.mayStopGate);
   }
   leaveOut(result, limit, step, host);
-  const near = rows.filter((row) => limit === 'calls' && nearRows?.has(itemAt(playbook.rows, row)));
-  if (near.length === 0) return [];
-  return compareHost({ ...playbook, mayEvaluate: startNearRows(result) }, host, near);
+  const rowsNearEdits = rows.filter(
+    (row) => limit === 'calls' && nearRows?.has(itemAt(playbook.rows, row)),
+  );
+  if (rowsNearEdits.length === 0) return [];
+  return compareHost({ ...playbook, mayEvaluate: startNearRows(result) }, host, rowsNearEdits);
 }

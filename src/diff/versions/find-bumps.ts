@@ -1,6 +1,7 @@
 /**
  * Finds the *bumps* of a change: the roles and collections for which a file such as `requirements.yml` asks for another
- * version or source. An installed *copy* is outside Git, so both sides read the same one, and the comparison cannot see
+ * version or source, as when `geerlingguy.nginx` goes from `3.1.0` to `3.2.0`. The *copy* of such a role is the folder
+ * that the plays read. An installed copy is outside Git, so both sides read the same one, and the comparison cannot see
  * what a bump does. The review names the hosts that use it instead.
  */
 import { readYaml } from '../../analysis/playbooks/read-yaml.js';
@@ -27,9 +28,9 @@ export interface Bump {
 }
 
 /**
- * Looks for files of requirements among the changed files that were not compared, and notes on each what has changed in
- * it. One is removed from `uncompared` if only versions have changed, and the change also updates their copies in the
- * repository.
+ * Looks for files of requirements among the changed files that were not compared. Returns their bumps, and `uncompared`
+ * with a note on each such file about what has changed in it. A file is dropped from that list if only versions have
+ * changed, and the change also updates their copies in the repository.
  */
 export function findBumps(
   sides: Both<PlaySide>,
@@ -37,27 +38,30 @@ export function findBumps(
   uncompared: readonly UncomparedFile[],
 ): { readonly bumps: readonly Bump[]; readonly uncompared: readonly UncomparedFile[] } {
   const byName = new Map(changed.map((file) => [nameOn(sides.new, file.new), file]));
-  const all: Bump[] = [];
+  const allBumps: Bump[] = [];
+  // Adds the bumps of one file to `allBumps`, and gives the file with its note, or `[]` to drop it.
   const remaining = uncompared.flatMap((entry): UncomparedFile | [] => {
     const file = byName.get(entry.file);
+    // A file of requirements is a YAML file of the kind `settings`.
     if (entry.kind !== 'settings' || file === undefined || !/\.ya?ml$/.test(file.new)) return entry;
-    const roots = mapBoth(sides, (side, key) => readYaml(side.project(), file[key]));
-    if (!isOnBothSides(roots)) return entry;
+    const documents = mapBoth(sides, (side, key) => readYaml(side.project(), file[key]));
+    if (!isOnBothSides(documents)) return entry;
     // `lone` has the names of the requirements that only one side has.
-    const { bumped, lone, hasOtherEdits } = pairRequirements(roots);
+    const { bumped, lone, hasOtherEdits } = pairRequirements(documents);
     const bumps = bumped.map((pair) => describeBump(sides.new, pair, file.new, changed));
-    pushAll(all, bumps);
+    pushAll(allBumps, bumps);
     if (bumps.length === 0) return { ...entry, loneRequirements: lone };
     if (hasOtherEdits) return { ...entry, loneRequirements: lone, hasOtherEdits };
     return bumps.every(({ change }) => change.isCompared) ? [] : { ...entry, hasOnlyBumps: true };
   });
-  return { bumps: all, uncompared: remaining };
+  return { bumps: allBumps, uncompared: remaining };
 }
 
 const listEditedFolders = oncePerObject(
   (changed: readonly ChangedFile[]) => new Set(changed.flatMap((file) => pathAndParents(file.new))),
 );
 
+/** Describes the bump of one requirement in `file`: who uses the role or collection, and which copy of it was read. */
 function describeBump(
   side: PlaySide,
   pair: Both<Requirement>,
@@ -67,7 +71,10 @@ function describeBump(
   const { project } = side.allPlays();
   const { files } = project;
   const isEdited = ({ path }: Pick<Copy, 'path'>): boolean => listEditedFolders(changed).has(path);
-  /** Whether a copy is outside Git. Any other copy is `tracked`: it is committed with the project. */
+  /**
+   * Whether a copy is outside Git: it is known to be installed, or it is neither among the project's own files nor
+   * edited by the change. Any other copy is `tracked`.
+   */
   const isInstalled = ({ path }: Pick<Copy, 'path'>): boolean =>
     side.isInstalled(path) || !(files.isOwn(path) || isEdited({ path }));
   const copies = listCopies(project, pair.new);
@@ -96,9 +103,14 @@ function describeBump(
   if (identity.type === 'role' || isCollectionName(identity.name))
     return toBump({ kind: 'missing' });
   // The entry names a Git repository, which may hold any installed collection that the file does not name.
-  const named = readRequired(files, file);
-  const others = listAllCollections(project).filter(({ name }) => !named.has(name));
-  return toBump({ kind: others.length === 0 ? 'missing' : 'unknown' }, others);
+  const requiredNames = readRequired(files, file);
+  const unnamedCollections = listAllCollections(project).filter(
+    ({ name }) => !requiredNames.has(name),
+  );
+  return toBump(
+    { kind: unnamedCollections.length === 0 ? 'missing' : 'unknown' },
+    unnamedCollections,
+  );
 }
 
 /** Which sides ask for the installed version. */

@@ -1,13 +1,17 @@
 /**
- * Finds the names that a change leaves undefined: a play reads them, nothing visible sets them, and that is new.
- * It needs no hosts. A vault, a missing role or the inventory may set a name unseen, so it takes a sign of a mistake:
+ * Finds the variables that a change leaves undefined: a play reads them, nothing visible sets them, and that is new. An
+ * example is a template that now reads `db_prot`, where the project sets `db_port`.
  *
- * - the name has lost its last definition, or
- * - it is a *slip*, that is, a likely misspelling of a known name, or
- * - nothing suggests such a source: it looks like no secret and like no variable of a missing role, and
- *   the variables of the inventory and of the play are in Git.
+ * This is a search of the text, and needs no hosts. A vault, a missing role or the inventory may set a name unseen, so
+ * a name is reported only with one of these signs of a mistake:
  *
- * A name that starts with `ansible_` may also be a fact, so it must be a slip, or share its prefix with names that the project sets.
+ * - It has lost its last definition.
+ * - It is a *slip*, that is, a likely misspelling of a known name.
+ * - Nothing suggests an unseen source: it looks like no secret and like no variable of a missing role, and the
+ *   variables of the inventory and of the play are in Git.
+ *
+ * A name that starts with `ansible_` may also be a fact. It must be a slip, or share its prefix with names that the
+ * project sets, such as `ansible_nas_*`.
  */
 import { isGiven, isModuleFact } from '../../analysis/search/given-names.js';
 import { textAfter, textBefore } from '../../analysis/search/mentions.js';
@@ -49,28 +53,31 @@ export function listUndefinedNames(
   if (unset.length === 0) return [];
   const findMeant = openMeantNames(scope, namesOf(unset));
   return unset.flatMap(({ name, read, isLost }): GateWarning | [] => {
-    const unseen = listUnseenOnSide(sides.new, name, read);
-    const mayBeHidden = unseen.some(({ kind }) => kind === 'vault' || kind === 'secret store');
+    // The sources that may set the name, but cannot be read.
+    const unseenSources = listUnseenOnSide(sides.new, name, read);
+    const mayBeInVault = unseenSources.some(
+      ({ kind }) => kind === 'vault' || kind === 'secret store',
+    );
     // `meant` is the known name of which this one may be a misspelling.
     const meant = findMeant(name);
     // A known name with one more word, such as `db_host_name` for `db_host`, is no sign of a slip if the name was
     // defined before, or may be in a vault.
     const isSlip =
-      meant !== undefined && (meant.difference !== 'last word' || !(isLost || mayBeHidden));
+      meant !== undefined && (meant.difference !== 'last word' || !(isLost || mayBeInVault));
     // `isGiven` is true for the names that Ansible may provide, which include every `ansible_*`.
     if (!isSlip && isGiven(name) && !isOfProjectFamily(scope, name)) return [];
-    // `unseen` has the unreadable sources that may set the name. One `isLikely` if something points to this name.
-    if (!isSlip && !isLost && unseen.some(({ isLikely }) => isLikely)) return [];
+    // An unseen source `isLikely` if something suggests that it sets this very name.
+    if (!isSlip && !isLost && unseenSources.some(({ isLikely }) => isLikely)) return [];
     return {
-      ...toNameWarning(name, read, unseen, false),
+      ...toNameWarning(name, read, unseenSources, false),
       suggestion: isSlip ? meant.name : undefined,
     };
   });
 }
 
 /**
- * Undefined unless the new side reads the name without a definition, and the old side did not. A read in an edited file
- * is preferred.
+ * Finds a place at which the new side reads the name without a definition, preferably in an edited file. Undefined if
+ * there is none, or if the old side had such a read too.
  */
 function findNewlyUnset(
   sides: Both<PlaySide>,
@@ -91,7 +98,9 @@ function findNewlyUnset(
   const read = [...reads.filter(isInEdited), ...reads].find(({ span }) =>
     isReportable(side, span),
   )?.span;
+  // The lack may be on purpose, as when the project checks for the name or documents that the user must set it.
   if (read === undefined || isIntended(sides, name, read)) return undefined;
+  // If the old side read the name, it had a definition, since it had no read without one.
   const isLost =
     listSetters(oldScope, name).length > listSetters(scope, name).length ||
     wasRead(sides, name, read);
@@ -120,8 +129,9 @@ function isReportable(side: PlaySide, read: Span): boolean {
 }
 
 /**
- * Whether a read is part of the value of a key such as `password`, as in `password: x7{{kq}}2`. That has its braces by
- * chance, unless they are the whole value.
+ * Whether a read is part of the value of a key such as `password`. In `password: x7{{kq}}2`, the braces are in the
+ * password by chance, and `kq` must not be printed. In `password: "{{ kq }}"`, they are the whole value, and so a real
+ * read.
  */
 function isInsideSecret(read: Span): boolean {
   // In the example, `key` is `password`, and `lead` is `x7`.

@@ -1,7 +1,8 @@
 /**
- * Makes the entries for the files that change on hosts. It gets a pair of *writes* for each host and destination,
- * which say what each side writes there. Hosts with the same change share one entry, which also names its causes and
- * failures.
+ * Makes the entries for the files that change on hosts, such as `/etc/app.conf` with the lines `- port=80` and
+ * `+ port=8080`. A *write* is one file that a task puts on a host, and the input has the old and the new write for each
+ * host and destination. Hosts with the same change share one entry. It also names its *causes*, the changed variables
+ * and files that lead to it, and says if its task fails.
  */
 import type { Digests } from '../../../analysis/host-files/digests.js';
 import { showsHole, type FileWrite } from '../../../analysis/host-files/model.js';
@@ -32,8 +33,8 @@ import { latestOf } from '../../inventory/pair-lists.js';
 import { keyOfSpan } from '../../../analysis/playbooks/model.js';
 
 /**
- * Returns a function that says whether the file of a changed call is among the `pairs`, so that its task need not
- * show it again.
+ * Returns a function that says whether the file of a changed task is among the `pairs`, so that the entry of the task
+ * need not show it again. A `Difference` has the old and the new *call* of a task on one host.
  */
 export function createFileTest(
   sides: Both<PlaySide>,
@@ -54,7 +55,10 @@ export function createFileTest(
  */
 const maxSearchedHosts = 20;
 
-/** `shownFailures` are the failures that these entries show, so that the entries of tasks leave them out. */
+/**
+ * Makes the entries, sorted by their paths. `shownFailures` are the failures that these entries show, so that the
+ * entries of tasks leave them out.
+ */
 export function describeWrites(
   sides: Both<PlaySide>,
   pairs: readonly WritePair[],
@@ -64,7 +68,7 @@ export function describeWrites(
   const describe = createDescriber(tools);
   const findWriters = indexWriters(sides, differences);
   const shownFailures = new Set<Failure>();
-  const changes = new Map<string, FileChange & Record<'hosts' | 'causes', string[]>>();
+  const entries = new Map<string, FileChange & Record<'hosts' | 'causes', string[]>>();
   const hostsByEdits = oncePerObject((_entry: FileChange) => new Map<string, string[]>());
   for (const pair of pairs) {
     const { host, writes } = pair;
@@ -78,22 +82,22 @@ export function describeWrites(
       description.status === 'fails' ? writers.flatMap(({ failure }) => failure ?? []) : [];
     for (const failure of failures) shownFailures.add(failure);
     // A file that is new for this host may come from a task that has always failed.
-    const isOld =
+    const failedBefore =
       !writes.old && failures.length > 0 && failures.every((failure) => failure.isOld?.());
-    const failure = isOld
+    // An entry shows one failure, preferably one that the change has caused.
+    const failure = failedBefore
       ? undefined
       : (failures.find(({ isNewFailure }) => isNewFailure) ?? failures[0]);
     const change = {
-      ...(isOld ? asOldFault(description) : description),
+      ...(failedBefore ? asOldFailure(description) : description),
       path: publishPath(write, tools),
       notifies,
-
       ...publishGuards(write.conditions),
     };
     // Hosts with the same key share an entry. If a destination has a part that only a run knows, different files may
     // look the same, so their source is part of the key.
     const key = JSON.stringify([change, showsHole(change.path) && source, keyOfFailure(failure)]);
-    const entry = memo(changes, key, () => ({
+    const entry = memo(entries, key, () => ({
       ...change,
       ...(failure && wordFailure(failure)),
       span,
@@ -102,18 +106,24 @@ export function describeWrites(
       causes: [],
     }));
     entry.hosts.push(host);
-    // The hosts of this entry that the same edits reach.
-    const alike = memo(hostsByEdits(entry), writers.map(({ causes }) => causes).join(), () => []);
-    if (alike.push(host) <= maxSearchedHosts) pushAll(entry.causes, writers.flatMap(findCauses));
+    // `causes` of a call is a bit mask of the edits that reach it, and `findCauses` searches for those that change it.
+    // Hosts with equal masks are similar, and only the first of them are searched.
+    const similarHosts = memo(
+      hostsByEdits(entry),
+      writers.map(({ causes }) => causes).join(),
+      () => [],
+    );
+    similarHosts.push(host);
+    if (similarHosts.length <= maxSearchedHosts) pushAll(entry.causes, writers.flatMap(findCauses));
   }
-  const files = Array.from(changes.values(), (change) => orderRecipients(sides.new, change)).sort(
+  const files = Array.from(entries.values(), (change) => orderRecipients(sides.new, change)).sort(
     byText(({ path }) => path),
   );
   return { files, shownFailures };
 }
 
 /** A task that failed before the change is no news for the section "Fails". */
-function asOldFault(description: Description): Description {
+function asOldFailure(description: Description): Description {
   const remarks = description.remarks.map(
     (text) => `its task failed before the change too: ${text}`,
   );
@@ -128,6 +138,7 @@ function createDescriber(
     describeChange({ old, new: current }, tools),
   );
   return ({ writes, hasRivals, mayStay }) => {
+    // With `mayStay`, the task now writes to a path that only a run knows, and that may be the same.
     if (mayStay)
       return withoutLines('may change', ['only a run knows whether its task still writes it']);
     const description = describe(writes.old, writes.new);

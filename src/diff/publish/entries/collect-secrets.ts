@@ -1,7 +1,10 @@
 /**
- * Collects the secrets in the tasks and files of one inventory, before any of them is put into words. What is a
- * secret in one entry must be hidden in all: a variable that one template writes as a password is also hidden where
- * another task reads it.
+ * Collects the secrets in the tasks and files of one inventory, before any of them is put into words. What is a secret
+ * in one entry must be hidden in all. There are two kinds:
+ *
+ * - Variables (`isSecret`). If one template has `password = {{ key }}`, `key` is also hidden where another task reads
+ *   it.
+ * - Plain texts that a secret replaces (`replacedTexts`), such as `1234` when `pin 1234` becomes `pin {{ vault_pin }}`.
  */
 import type { Call } from '../../../analysis/catalog/model.js';
 import { listLeaves } from '../../../analysis/host-files/arguments.js';
@@ -27,33 +30,37 @@ import { splitBy, unite } from '../../model/lists.js';
 export type Hidden = Pick<Comparison, 'isSecret' | 'replacedTexts'>;
 
 export function collectSecrets({ comparison, calls }: Findings): Hidden {
-  const ofVariables = [...comparison.replacedTexts, ...listSuspectedTexts(comparison)];
-  if (calls === undefined) return { isSecret: comparison.isSecret, replacedTexts: ofVariables };
+  const replacedInVariables = [...comparison.replacedTexts, ...listSuspectedTexts(comparison)];
+  // Without `calls`, the tasks were not compared.
+  if (calls === undefined)
+    return { isSecret: comparison.isSecret, replacedTexts: replacedInVariables };
   const { sides, edits, writes, request } = calls;
-  // A *call* is one use of a module on one host. `pairs` has the old and the new call of each difference.
-  const pairs = keepDistinctPairs(calls.compared.differences.map((difference) => difference.calls));
-  const ofFiles = keepDistinctPairs(
+  // A *call* is one use of a module on one host, and a *write* is one file that a task puts on a host.
+  const callPairs = keepDistinctPairs(
+    calls.compared.differences.map((difference) => difference.calls),
+  );
+  const contentPairs = keepDistinctPairs(
     writes.map((pair) => mapBoth(pair.writes, (write) => write?.content)),
   );
   // The old and the new text of each file and of the arguments of each call, in which a secret may replace plain text.
   const contents = [
-    ...ofFiles.map((pair) =>
+    ...contentPairs.map((pair) =>
       mapBoth(pair, (content) => (content && 'segments' in content ? content.segments : [])),
     ),
-    ...pairs.flatMap((pair) => (pair.old && pair.new ? mapBoth(pair, joinArguments) : [])),
+    ...callPairs.flatMap((pair) => (pair.old && pair.new ? mapBoth(pair, joinArguments) : [])),
   ];
-  const printed = request.isForPeople ? listPrintedSecrets(calls, pairs) : [];
+  const secretVariables = request.isForPeople ? listSecretVariables(calls, callPairs) : [];
   return {
-    isSecret: anyOf([createSecretTest(printed), comparison.isSecret]),
+    isSecret: anyOf([createSecretTest(secretVariables), comparison.isSecret]),
     replacedTexts: [
-      ...ofVariables,
+      ...replacedInVariables,
       ...findSuspectedValues(sides, edits.files, comparison.exposedSides),
       ...contents.flatMap(listReplacedTexts),
     ],
   };
 }
 
-/** One text in which each argument follows its name. */
+/** One text in which each argument follows its name, as in ` user app password {{ pw }}`. */
 function joinArguments(call: Call | undefined): readonly Segment[] {
   return [...(call?.args ?? [])].flatMap(([name, value]) => [
     { kind: 'text', text: ` ${name} ` } as const,
@@ -72,36 +79,41 @@ function keepDistinctPairs<T>(pairs: readonly Both<T>[]): readonly Both<T>[] {
 }
 
 /** The variables that these files and calls use as secrets. */
-function listPrintedSecrets(
+function listSecretVariables(
   { sides, writes, compared }: ComparedCalls,
-  pairs: readonly Both<Call | undefined>[],
+  callPairs: readonly Both<Call | undefined>[],
 ): readonly SecretPath[] {
   const isInFiles = createFileTest(sides, writes);
-  // The calls that show their own files. One with `suspects` looks the same on both sides, and shows none.
-  const ofCalls = compared.differences.filter(
+  // The entry of a task shows its files itself, unless the list of changed files has them (`isInFiles`). A difference
+  // with `suspects` looks the same on both sides, and shows no file.
+  const withOwnFiles = compared.differences.filter(
     (difference) => !difference.suspects && !isInFiles(difference),
   );
   return [
     ...listSecretsOfFiles([
       ...writes.flatMap((pair) => listPresent(pair.writes)),
-      ...ofCalls.flatMap(listWrites),
+      ...withOwnFiles.flatMap(listWrites),
     ]),
-    ...unite(pairs, listPresent).flatMap(listSecretsOfCall),
+    ...unite(callPairs, listPresent).flatMap(listSecretsOfCall),
   ];
 }
 
-/** The variables that the files use as secrets. */
+/**
+ * The variables that the files use as secrets: those after a label such as `password`, and those in a file whose name
+ * marks it as a secret, such as `.pgpass`.
+ */
 function listSecretsOfFiles(writes: readonly FileWrite[]): readonly SecretPath[] {
-  const ofSecretFiles = new Set(
+  const contentsOfSecretFiles = new Set(
     writes.flatMap(({ isSensitive, path, content }) =>
       !isSensitive && isSecretFile(path) ? content : [],
     ),
   );
   return unite(writes, ({ content }) => content).flatMap((content) => {
+    // A file that is copied as it is reads no variable.
     if (!('segments' in content) || content.kind === 'copy') return [];
     return [
       ...listRenderedSecrets(content.segments),
-      ...(ofSecretFiles.has(content) ? listSecretsOfSecretFile(content.segments) : []),
+      ...(contentsOfSecretFiles.has(content) ? listSecretsOfSecretFile(content.segments) : []),
     ];
   });
 }

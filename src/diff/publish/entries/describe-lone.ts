@@ -1,6 +1,12 @@
 /**
- * Words a *lone* call: one use of a module on one host that only one side makes. Usually its task is "added" or "no
- * longer run", and the lines show its arguments, or the edited `when` that starts or stops it.
+ * Words the entry for a *lone call*: a use of a module on one host that only one side of the change makes. Usually its
+ * task is "added" or "no longer run", and the lines show its arguments, or the edited `when` that starts or stops it.
+ *
+ * The `Difference` of such a call says what the comparison has found out about it:
+ *
+ * - `isOfRole`: the host gains or loses the whole role or play.
+ * - `editedCondition`: the other side has the task under another `when`.
+ * - `fellow`: the other side has the task too, and makes this call for another item of its loop.
  */
 import { keyOfValue } from '../../../analysis/playbooks/nodes.js';
 import { isPrivate } from '../../../analysis/catalog/make-call.js';
@@ -29,12 +35,12 @@ export function describeLone(
   const { calls, editedCondition, isOfRole } = difference;
   // The entry of a file cannot show an edited `when`, nor a `refusal`: a condition that gives no boolean.
   if (isInFiles && editedCondition === undefined && !call.refusal) return undefined;
-  // A call with a `gap` stands for something unread, and only "may change". The exception is a missing role that the
-  // host gains or loses as a whole (`isOfRole`).
+  // A call with a `gap` stands for a role or file that could not be read, and only "may change". The exception is a
+  // missing role that the host gains or loses as a whole.
   if (call.gap && (call.gap.kind !== 'missing-role' || !isOfRole))
     return mayChangeBecause((calls.new ? '' : 'before the change, ') + call.gap.message);
   // An *idle* call stands for a task that fails before Ansible can skip it. If only the old side has it, the failure is
-  // gone.
+  // gone. A `refusal` gets a remark of its own later, and a role that goes is reported as such.
   if (call.isIdle && !call.refusal && !calls.new && !isOfRole) {
     // `otherHost` is made up for a play without hosts. Too little is known of it to say that the new expression works.
     if (difference.host === otherHost && call.fault?.kind === 'expression') return undefined;
@@ -48,12 +54,15 @@ export function describeLone(
       'the play has its role several times, and the tags of a run decide which entry runs',
     );
   const finding = describeStartOrStop(difference, call, isInFiles, hiding);
-  if (!hasOpenItems(difference, call)) return finding;
+  if (!mayEqualOtherItem(difference, call)) return finding;
   const lines = signLines(difference, finding.lines);
   return { ...mayChange, lines, reason: 'only a run knows some items of its loop' };
 }
 
-/** Marks the arguments of a call without a counterpart as added or removed, for an entry whose own sign does not say so. */
+/**
+ * Marks the arguments of a lone call as added or removed, for an entry whose own sign does not say so. The line of an
+ * edited `when`, which has a `key`, stays as it is.
+ */
 export function signLines(
   { calls }: Difference,
   lines: readonly ChangeLine[],
@@ -64,22 +73,24 @@ export function signLines(
 
 /**
  * Whether an item of a loop that only one side has may equal an item of the other side, because only a run knows one of
- * the two items. `fellow` is the call that the other side makes at the same task, for another item.
+ * the two. `mayBeAnyItem` is true if only a run knows the list of the loop, which is a `loop` condition, or the name or
+ * path in the call.
  */
-function hasOpenItems({ fellow }: Difference, call: Call): boolean {
+function mayEqualOtherItem({ fellow }: Difference, call: Call): boolean {
   if (fellow === undefined) return false;
   return mayBeAnyItem(call) ? hasCondition(call, 'loop') : mayBeAnyItem(fellow);
 }
 
 /**
- * Whether the change edits the task of a call, or the entry of its missing role. Of the calls with neither, only those
- * of `meta` count as edited.
+ * Whether the change edits the task of a call, or the entry that names its missing role. A call that has neither counts
+ * as edited only if its module is `meta`.
  */
 function isCallEdited(difference: Difference, { gap, step, module }: Call): boolean {
   const node = (gap && entryOf(gap, step)) ?? step.task?.node;
   return node ? isStepEdited(difference, { ...step, node }) : module === 'meta';
 }
 
+/** The usual entry, with the status "added" or "no longer run". */
 function describeStartOrStop(
   difference: Difference,
   call: Call,
@@ -90,21 +101,26 @@ function describeStartOrStop(
   const key = calls.new ? 'new' : 'old';
   const condition = editedCondition && publishWhen(editedCondition, hiding);
   const isEdited = isCallEdited(difference, call);
-  const publish = (): Finding['lines'] =>
+  const publishArguments = (): Finding['lines'] =>
     call.gap
       ? publishParameters(call, key, hiding)
       : publishCall(call, key, { isEdited, fellow }, hiding);
   // The unedited tasks of a role that comes or goes are only named.
   const isOnlyNamed = !isEdited && (isOfRole || call.gap !== undefined);
-  const hasArguments =
-    !isInFiles && !isOnlyNamed && !isPrivate(call.keywords) && !isExplained(call, editedCondition);
+  // `isPrivate` is true for a task with `no_log` or `diff: false`.
+  const showsArguments =
+    !isInFiles &&
+    !isOnlyNamed &&
+    !isPrivate(call.keywords) &&
+    !isExplainedByWhen(call, editedCondition);
   const lines = [
     ...(condition === undefined ? [] : [conditionLine(condition)]),
-    ...(hasArguments ? publish() : []),
+    ...(showsArguments ? publishArguments() : []),
   ];
   return {
     status: calls.new ? 'added' : 'no longer run',
     lines,
+    // By the next five fields, the page folds similar entries and finds the tasks that have moved.
     isOfRole: isOfRole && !call.gap,
     inheritedCondition: editedCondition?.isInherited && !isEdited ? condition : undefined,
     isRepeat: difference.isRepeat === true,
@@ -118,6 +134,9 @@ function describeStartOrStop(
  * Whether the edited `when` explains a call fully, so that its arguments need not be shown. A loop needs them, since
  * they say which items are concerned.
  */
-function isExplained({ step: { task } }: Call, condition: Difference['editedCondition']): boolean {
+function isExplainedByWhen(
+  { step: { task } }: Call,
+  condition: Difference['editedCondition'],
+): boolean {
   return condition?.isOnlyEdit === true && task !== undefined && !findLoop(task);
 }

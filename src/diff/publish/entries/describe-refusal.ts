@@ -1,7 +1,9 @@
 /**
- * Words a *refused* condition that only one side has. From ansible-core 2.19 on, a condition must give a boolean, so
- * `when: packages` fails if that is a list. An *idle* call stands only for that failure: an older Ansible would skip
- * its task.
+ * Adds a remark to the entry of a task if Ansible refuses one of its conditions on only one side of the change. From
+ * ansible-core 2.19 on, a condition must give a boolean, so `when: packages` fails if that is a list.
+ *
+ * A *call* is one use of a module on one host, and its `refusal` describes such a condition. If an older Ansible would
+ * skip the task, the call exists only to carry the refusal, and has `isIdle`.
  */
 import { needsBoolean } from '../../../analysis/catalog/faults/describe-fault.js';
 import type { Call } from '../../../analysis/catalog/model.js';
@@ -15,7 +17,8 @@ import { areRefusedAlike } from '../../files/call-parts.js';
 import { wordFailure } from '../word-reasons.js';
 
 /**
- * Adds a remark on the refused condition to a finding, and adjusts its status. Undefined if nothing is left to say.
+ * `finding` is what the review would say about the two calls of the `difference` without the refusal. The result has
+ * the remark too, and an adjusted status. Undefined if nothing is left to say.
  */
 export function withRefusal(
   difference: Difference,
@@ -23,20 +26,20 @@ export function withRefusal(
   hiding: HidingRules,
 ): Finding | undefined {
   const { calls, comparer, failure } = difference;
-  // The side that has the refused condition.
-  const key = calls.new?.refusal ? 'new' : 'old';
-  const call = calls[key];
+  const refusedSide = calls.new?.refusal ? 'new' : 'old';
+  const call = calls[refusedSide];
   if (call?.refusal === undefined || areRefusedAlike(calls)) return finding;
   const { written, type, isCertain } = call.refusal;
-  const code = shorten(publishCondition(written, key, hiding), 80);
-  const remark = `the condition \`${code}\` ${key === 'new' ? 'gives' : 'gave'} ${type}, ${needsBoolean}`;
+  const code = shorten(publishCondition(written, refusedSide, hiding), 80);
+  const remark = `the condition \`${code}\` ${refusedSide === 'new' ? 'gives' : 'gave'} ${type}, ${needsBoolean}`;
   const lines = call.isIdle ? [] : finding.lines;
-  // With `isOfRole`, the tasks that only inherit the condition share one entry. That shows lines but no reason, so the
-  // remark becomes a line there.
-  const isOfRole = lines.length === 0 && !comparer.isEdited(call.step, key);
+  // Unedited tasks that only inherit the condition, as from their role, are folded into one entry (`isOfRole`). That
+  // entry shows lines but no reason, so the remark becomes a line there.
+  const isOfRole = lines.length === 0 && !comparer.isEdited(call.step, refusedSide);
   const withRemark = { lines: [...lines, line(' ', [remark])], isOfRole };
-  const failsNow = key === 'new' && call.fault?.kind === 'no boolean';
-  if (failsNow && failure?.isShown)
+  // The entry gets the status `fails` if the check for failures has decided so (`isShown`).
+  const failsOnCondition = refusedSide === 'new' && call.fault?.kind === 'no boolean';
+  if (failsOnCondition && failure?.isShown)
     return {
       ...wordFailure(failure),
       ...(isOfRole ? withRemark : { lines, reason: remark }),
@@ -49,7 +52,8 @@ export function withRefusal(
 }
 
 /**
- * Whether the review says only that the host starts or stops running the task or its role, and leaves out the refusal.
+ * Whether the review says only that the host starts or stops running the task, and leaves out the refusal. That is so
+ * if just one side has the call, and either its task really runs or its whole role comes or goes (`isOfRole`).
  */
 function isOnlyStartOrStop({ calls, isOfRole }: Difference, { isIdle }: Call): boolean {
   return (calls.old === undefined || calls.new === undefined) && (!isIdle || isOfRole === true);

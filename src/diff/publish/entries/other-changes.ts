@@ -1,6 +1,8 @@
 /**
- * Words what certainly changes between the two calls of a task beside its arguments, keywords and conditions: its
- * module, the handlers that it notifies, the tag `never`, and a failure that is gone.
+ * Words the changes of a task that are not in its arguments, keywords or conditions: its module, the handlers that it
+ * notifies, the tag `never`, and a failure that is gone. Examples are `module  apt → package` and
+ * `it gains the tag never`. A *call* is one use of a module on one host, and the start of a play is a call of the
+ * module `play`.
  */
 import { endsRun } from '../../../analysis/catalog/faults/model.js';
 import { gathersOnlyIfAsked } from '../../../analysis/catalog/implicit-calls.js';
@@ -30,8 +32,8 @@ export function listOtherChanges(
 }
 
 /**
- * Whether the call failed before, and no longer does. For a file, or a condition that gave no boolean, other lines
- * say so.
+ * Whether the old call ended every run, and the new one is not known to fail. Left out are a call that writes a file,
+ * and one whose condition gave no boolean (`refusal`), because other lines say that these work again.
  */
 function worksAgain({ old, new: current }: Both<Call>): boolean {
   return (
@@ -42,41 +44,47 @@ function worksAgain({ old, new: current }: Both<Call>): boolean {
   );
 }
 
-/** Whether only one side of a play gathers facts, because the other leaves that to the setting. */
+/**
+ * Whether a play starts or stops gathering facts because one side has no `gather_facts`, and so follows the setting
+ * `gathering = explicit`.
+ */
 function isOfGatheringSetting(calls: Both<Call>): boolean {
-  const { old, new: current } = mapBoth(calls, (call) =>
-    partsOfCall(call).args.has('gather_facts'),
-  );
-  const { module, args, step } = old ? calls.old : calls.new;
+  // `partsOfCall` has `gather_facts` only if facts may not be gathered, whether the play or the setting says so.
+  const skipsFacts = mapBoth(calls, (call) => partsOfCall(call).args.has('gather_facts'));
+  const { module, args, step } = skipsFacts.old ? calls.old : calls.new;
   return (
-    module === 'play' && old !== current && !args.has('gather_facts') && gathersOnlyIfAsked(step)
+    module === 'play' &&
+    skipsFacts.old !== skipsFacts.new &&
+    !args.has('gather_facts') &&
+    gathersOnlyIfAsked(step)
   );
 }
 
 /**
- * For calls that reach different handlers. `handlersOf` gives the names of those handlers, one on each line. For a
- * notified name that no handler has, the line is `keyWithoutHandler(name)`.
+ * Says how the handlers of two calls differ, as in `now reaches "restart web"`. `handlersOf` gives the names of the
+ * handlers that a call reaches, one on each line. For a notified name that no handler has, the line is
+ * `keyWithoutHandler(name)`.
  */
 function describeHandlers(calls: Both<Call>, handlersOf: (call: Call) => string): string {
   const notified = mapBoth(calls, (call) => listNotifiedBy(call).join(', ') || 'nothing');
   if (notified.old !== notified.new) return `${notified.old} → ${notified.new}`;
   // `notify` stays as it is, so a handler is added, renamed or removed.
-  const isUnanswered = (name: string): boolean =>
+  const hasNoHandler = (name: string): boolean =>
     handlersOf({ ...calls.new, notifies: [name] }) === keyWithoutHandler(name);
-  if (calls.new.notifies.some(isUnanswered)) return 'names a handler that is not found';
+  if (calls.new.notifies.some(hasNoHandler)) return 'names a handler that is not found';
   const handlers = mapBoth(calls, (call) => {
-    const unanswered = ['', ...call.notifies.map(keyWithoutHandler)];
+    const linesWithoutHandler = ['', ...call.notifies.map(keyWithoutHandler)];
     return handlersOf(call)
       .split('\n')
-      .filter((name) => !unanswered.includes(name));
+      .filter((name) => !linesWithoutHandler.includes(name));
   });
-  const { old, new: current } = mapBoth(keepUnshared(handlers), (names) =>
+  const { old: lost, new: gained } = mapBoth(keepUnshared(handlers), (names) =>
     nameSome(
       names.map((name) => `"${showCode(name, false)}"`),
       4,
     ),
   );
-  const phrases = [current && `now reaches ${current}`, old && `no longer reaches ${old}`];
+  const phrases = [gained && `now reaches ${gained}`, lost && `no longer reaches ${lost}`];
   // A handler may have no name, or a computed one.
   return phrases.filter(Boolean).join(', and ') || 'reaches other handlers';
 }

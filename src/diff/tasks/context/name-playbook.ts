@@ -5,16 +5,16 @@ import { type PlaySide, nameOn } from '../../plays/play-side.js';
 import { resolve } from 'node:path';
 
 /**
- * The name under which the playbook of a run is shown, which is its path on the new side, even for a run of the old
- * side. Empty for a service.
+ * The path of the playbook that a play is run from, as the new side has it. If the change renames `web.yml` to
+ * `site.yml`, a play of the old side gets `site.yml` too. Empty for a play that is generated for a service.
  */
 export function namePlaybook(
   { old, new: current }: Both<PlaySide>,
   { playbook, play, interpreter }: PlayRun,
 ): string {
-  // A run may have an empty `playbook`. The file of its play then takes that place, unless the play is that of a
-  // service.
+  // If `playbook` is empty, the file in which the play is written takes its place.
   const path = playbook || (play.service ? '' : play.node.source.path);
-  const isOld = interpreter.project === old.project();
-  return path && nameOn(current, isOld ? resolve(current.root, old.identify(path)) : path);
+  const isOfOldSide = interpreter.project === old.project();
+  // `identify` turns an old path into the new one, relative to the root. `nameOn` gives the name that is displayed.
+  return path && nameOn(current, isOfOldSide ? resolve(current.root, old.identify(path)) : path);
 }

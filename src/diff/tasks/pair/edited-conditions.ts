@@ -1,10 +1,10 @@
 /**
- * Finds the edited `when` because of which a host starts or stops running a task. It may be that of the task, or that
- * of a block, include or entry of a role around it. The review then shows the old and the new condition beside the
- * task.
+ * Finds the edited `when` because of which a host starts or stops running a task, as from `when: tls` to
+ * `when: tls and public`. It may be that of the task, or that of a block, include or entry of a role around it. The
+ * review then shows the old and the new condition beside the task.
  *
  * A *step* is one place at which a play gets to a task, and its *chain* is the step with the includes and roles that
- * lead to it. The two sides of a playbook are lined up in *rows*, and an edited task has a separate row on each side.
+ * lead to it.
  */
 import { mayRunTask } from '../../../analysis/catalog/stops.js';
 import { fromWhen, listChain, type Step } from '../../../analysis/traces/steps.js';
@@ -23,7 +23,7 @@ import type { SideKey } from '../../model/model.js';
 import { isOnBothSides } from '../../inventory/pair-lists.js';
 import { unite } from '../../model/lists.js';
 
-/** `called` is a task that the host runs only on the side `key`. */
+/** `called` is a task that the host runs only on the side `key`. Undefined if no edited `when` explains that. */
 export function findEditedCondition(
   { rows, result }: PlaybookComparison,
   called: Step,
@@ -40,45 +40,49 @@ export function findEditedCondition(
   if (steps === undefined) return undefined;
   // An edited include explains nothing if the host may take it on the other side too.
   if (step !== called && mayRunTask(otherCatalog, steps[otherOf(key)], host)) return undefined;
-  const isSame = (describe: (step: Step) => string): boolean =>
+  const isSameOnBothSides = (describe: (step: Step) => string): boolean =>
     describe(steps.old) === describe(steps.new);
-  if (isSame((ofSide) => listConditions(ofSide).toSorted().join('\n'))) return undefined;
+  if (isSameOnBothSides((ofSide) => listConditions(ofSide).toSorted().join('\n'))) return undefined;
   return {
     ...mapBoth(steps, listConditions),
-    isInherited: step !== called || isSame(whenOf),
-    isOnlyEdit: step === called && isSame(textOfTask),
+    // The edit is around the task if its own `when` is the same.
+    isInherited: step !== called || isSameOnBothSides(whenOf),
+    isOnlyEdit: step === called && isSameOnBothSides(textWithoutWhen),
   };
 }
 
 /**
- * Pairs the tasks that could not be lined up with the other side, because they or their surroundings are edited. Maps
- * both steps to their pair.
+ * Finds the old and the new version of each edited task, and maps both steps to that pair. `rows` lines up the tasks of
+ * both sides of the playbook, but a task that is edited, or whose surroundings are, is alone in its row.
  */
 const pairEditedTasks = oncePerObject((rows: readonly Row[]): ReadonlyMap<Step, Both<Step>> => {
-  const listTasks = (key: SideKey): readonly Step[] =>
+  const listLoneTasks = (key: SideKey): readonly Step[] =>
     rows.flatMap((row) => {
       const stop = row[otherOf(key)] ? undefined : row[key];
       return stop?.kind === 'step' && stop.step.task ? stop.step : [];
     });
-  const pairs = pairBy({ old: listTasks('old'), new: listTasks('new') }, [
-    (step) => `${placeOf(step)} ${textOfTask(step)} ${listConditions(step).join('\n')}`,
-    (step) => `${placeOf(step)} ${textOfTask(step)}`,
+  // The keys are tried in turn: the same text and conditions, then the same text, then the same name.
+  const pairs = pairBy({ old: listLoneTasks('old'), new: listLoneTasks('new') }, [
+    (step) => `${keyOfPlace(step)} ${textWithoutWhen(step)} ${listConditions(step).join('\n')}`,
+    (step) => `${keyOfPlace(step)} ${textWithoutWhen(step)}`,
     // A task without a name gets the name of its side as its key, which pairs it with nothing.
-    (step, key) => (writtenName(step) ? `${placeOf(step)} ${writtenName(step)}` : key),
+    (step, key) => (writtenName(step) ? `${keyOfPlace(step)} ${writtenName(step)}` : key),
   ]);
   const byStep = new Map<Step, Both<Step>>();
   for (const pair of pairs.filter(isOnBothSides)) byStep.set(pair.old, pair).set(pair.new, pair);
   return byStep;
 });
 
-/** The `hosts` of the play, and the roles that lead to a step. */
-function placeOf(step: Step): string {
+/**
+ * Equal for steps that have the same `hosts` in their play and the same roles above them, and are both handlers or not.
+ */
+function keyOfPlace(step: Step): string {
   const roles = listChain(step).flatMap(({ kind, use }) => (kind === 'role' ? use?.role.name : []));
   return [patternOf(step.play), step.isHandler, ...roles].join(' ');
 }
 
 /** Equal for tasks that differ only in their `when`. */
-const textOfTask = oncePerObject(({ node }: Step): string =>
+const textWithoutWhen = oncePerObject(({ node }: Step): string =>
   entriesOf(node)
     .flatMap(({ key, value }) => (key === 'when' ? [] : `${key} ${keyOfValue(value)}`))
     .join('\n'),
@@ -94,5 +98,6 @@ export const listConditions = oncePerObject((step: Step): readonly string[] => {
     ...scope.conditions.flatMap(({ when = [] }) => when),
     ...itemsOf(nodeAt(task?.node, 'when')),
   ]);
+  // `written` is the code of a condition on one line. `unite` drops repeats.
   return unite(nodes, (node) => fromWhen(node, step).written);
 });

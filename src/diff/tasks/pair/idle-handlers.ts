@@ -1,7 +1,9 @@
 /**
- * Keeps the *idle* handlers out of the review: those whose calls differ on a host that never runs them. For example, a
- * changed `service_name` reaches the handler `restart web` on all hosts of the play, but only some of them run a task
- * that notifies it.
+ * Keeps a handler out of the review for the hosts that never run it. For example, a changed `service_name` changes the
+ * handler `restart web` on all hosts of the play, but only some of them run a task that notifies it. On the other
+ * hosts, the handler is *idle*.
+ *
+ * A *call* is one use of a module on one host, and its `step` is its task or handler at one place in a play.
  */
 import { mayBeNotified, type Stop } from '../../../analysis/catalog/stops.js';
 import { listSwitchesOfHandler } from '../../../analysis/catalog/switched-off.js';
@@ -15,8 +17,9 @@ import type { PlaybookComparison } from '../playbook-comparison.js';
 import { latestOf } from '../../inventory/pair-lists.js';
 
 /**
- * Keeps the difference of an idle handler if the handler is edited, and a run can switch on a task that notifies it, as
- * with `-e`. Any other is only noted in `idleHandlers`.
+ * Decides what becomes of the difference of an idle handler. It is kept if the handler is edited, and a run can switch
+ * on a task that notifies it by setting a variable, as with `-e`. `switches` are those variables. Otherwise it is
+ * dropped, and only noted in `idleHandlers`.
  */
 export function keepIfSwitched(
   { result, catalogs, stops }: PlaybookComparison,
@@ -26,7 +29,7 @@ export function keepIfSwitched(
   const step = calls.new?.step;
   const switches =
     step && result.isEdited(step, 'new')
-      ? listSwitchesOfHandler(catalogs.new, step, groupByRun(stops.new).get(step.run) ?? [], host)
+      ? listSwitchesOfHandler(catalogs.new, step, groupByPlay(stops.new).get(step.run) ?? [], host)
       : [];
   if (switches.length > 0) return { ...difference, switches };
   for (const call of listPresent(calls))
@@ -35,8 +38,8 @@ export function keepIfSwitched(
 }
 
 /**
- * Whether a pair is a handler whose difference is not reported. That is so if nothing notifies it on this host, or if
- * the host gets to it on only one side, which the tasks that notify it show already.
+ * Whether the old and the new call of a pair belong to a handler that is idle on this host. A handler also counts as
+ * idle if the host gets to it on only one side, since the tasks that notify it show that already.
  */
 export function isIdleHandler(
   { rows, stops, catalogs }: PlaybookComparison,
@@ -45,22 +48,22 @@ export function isIdleHandler(
 ): boolean {
   const { call, row } = latestOf(pair);
   if (!call.step.isHandler) return false;
-  // Each side that calls the handler must have one of the two reasons.
+  // The handler must be idle on each side that calls it.
   return sideKeys.every((key) => {
     const step = pair[key]?.call.step;
     if (step === undefined) return true;
-    // A row holds the same handler on both sides of the playbook.
+    // The same handler on the other side. `rows` lines up the tasks and handlers of both sides.
     const counterpart = rows[row]?.[otherOf(key)]?.step;
     if (
       counterpart &&
       (!catalogs[otherOf(key)].hasHost(host) || getsTo(counterpart, host) === 'no')
     )
       return true;
-    return !mayBeNotified(step, groupByRun(stops[key]).get(step.run) ?? [], host);
+    return !mayBeNotified(step, groupByPlay(stops[key]).get(step.run) ?? [], host);
   });
 }
 
-/** The tasks and other places of a playbook, by their play. */
-const groupByRun = oncePerObject((stops: readonly Stop[]) =>
+/** Groups the *stops* of a playbook, which are its tasks and other places that may call something, by their play. */
+const groupByPlay = oncePerObject((stops: readonly Stop[]) =>
   groupedBy(stops, ({ step }) => step.run),
 );

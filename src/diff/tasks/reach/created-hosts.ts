@@ -13,21 +13,27 @@ import { reachableFrom } from '../../../base/data/reachable.js';
 import { compileGlob } from '../../../inventory/patterns/glob.js';
 
 interface CreatedHost {
-  /** Its name and its groups, as the task writes them. */
+  /**
+   * Its name and its groups, as the task writes them. In the example, these are the host `{{ vm.ip }}` and the group
+   * `new_vms`.
+   */
   readonly written: readonly Created[];
   /** The groups that have no template in their name. */
   readonly groups: readonly string[];
 }
 
-/** One for each `add_host` that runs before a play, unless it only puts hosts of the inventory into groups. */
+/**
+ * The hosts that may be created before a play starts: one for each earlier `add_host` task, unless that task only puts
+ * hosts of the inventory into groups.
+ */
 export function listCreatedBefore({ state, index, interpreter }: PlayRun): readonly CreatedHost[] {
-  const isNew = (created: Created): boolean =>
+  const isNewHost = (created: Created): boolean =>
     created.kind === 'host' && !interpreter.hosts.read().hosts.has(fixedNameOf(created) ?? '');
   // `joins` has the `group_by` and `add_host` tasks of the whole playbook, and `index` is the place of a play in it.
   return state.joins
     .filter(
       ({ step, written }) =>
-        step.run.index < index && written.some(isNew) && !namesListedHosts(step),
+        step.run.index < index && written.some(isNewHost) && !namesInventoryHosts(step),
     )
     .map(({ written }) => ({
       written,
@@ -38,17 +44,18 @@ export function listCreatedBefore({ state, index, interpreter }: PlayRun): reado
 }
 
 /**
- * The name of a created host or group, unless it has a template. A pattern is the list of the fixed texts between the
- * templates, so a plain name has one part. `isOpen` means that the name has no fixed text at all.
+ * The name of a created host or group, unless it has a template. `parts` are the fixed texts around its templates:
+ * `web-{{ id }}.lan` has two, and a plain name has one. `isOpen` means that the name has no fixed text at all.
  */
 function fixedNameOf({ isOpen, patterns: [parts] }: Created): string | undefined {
   return !isOpen && parts?.length === 1 ? parts[0] : undefined;
 }
 
 /** Whether the task takes its names from the inventory, as with `loop: "{{ groups.web }}"`. */
-function namesListedHosts({ task }: Step): boolean {
+function namesInventoryHosts({ task }: Step): boolean {
   const names = task?.args.entries.filter(({ key }) => /^(?:name|host|hostname)$/.test(key)) ?? [];
   const values = [...names, (task && findLoop(task)) ?? []].flat().map(({ value }) => value);
+  // Matches one expression that starts with `groups`, `inventory_hostname` or a form of `play_hosts`.
   return stringsIn(values).some((text) =>
     /^\{\{\s*(?:groups|inventory_hostname|(?:ansible_)?play_hosts(?:_all)?)\b[^{]*\}\}$/.test(text),
   );
