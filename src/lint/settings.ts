@@ -1,6 +1,10 @@
 /**
- * Reads the level of each code, or that it is off. A typed inventory sets levels in `ansible.lint`, and `ansible.cfg` sets them
- * for both kinds of inventory.
+ * Reads the level that the user has chosen for each code of `lint`: `off`, `hint`, `warning` or `error`. An inventory
+ * in this tool's own format (a *typed* inventory) sets levels below `ansible.lint`. Any project can set them in
+ * `ansible.cfg`:
+ *
+ *     [inventory_script_lint]
+ *     lint/unread-variable = off
  */
 import { codes, findCode, type Code } from '../base/diagnostics/codes.js';
 import { diagnostic, type Diagnostic } from '../base/diagnostics/diagnostic.js';
@@ -49,6 +53,7 @@ export function readConfiguredLevels(system: System): LintSettings {
   const diagnostics: Diagnostic[] = [];
   if (file === undefined) return { levelOf: () => undefined, diagnostics };
   for (const key of file.listKeys(configSection)) {
+    // A comment after the value, as in `off  # too noisy`, is dropped.
     const text = file.lookUp(configSection, key)?.replace(/\s+#.*/s, '') ?? '';
     const code = findCode(key);
     const level = parseLevel(text);
@@ -66,7 +71,7 @@ export function readConfiguredLevels(system: System): LintSettings {
   return { levelOf: (code) => levels.get(code), diagnostics };
 }
 
-/** The place of a key in `ansible.cfg`, or without one that of the section. */
+/** The place of a key in `ansible.cfg`. Without `key`, the place of the section. */
 export function locateOption(
   system: System,
   file: NonNullable<AnsibleConfig['file']>,
@@ -130,8 +135,8 @@ export function suggestedCode(
   isCandidate: (code: Code) => boolean,
 ): Help | undefined {
   const candidates = (Object.keys(codes) as Code[]).filter(isCandidate);
-  const bare = candidates.find((code) => code.split('/')[1] === name);
-  return bare === undefined
+  const withPrefix = candidates.find((code) => code.split('/')[1] === name);
+  return withPrefix === undefined
     ? (unknownNameHelp(name, candidates) ?? 'see `docs/codes.md` for all codes')
-    : suggestName(name, bare, { isCertain: true });
+    : suggestName(name, withPrefix, { isCertain: true });
 }

@@ -1,6 +1,9 @@
 /**
- * Finds where the value of a variable comes from. It takes the *layers* of a host, which are its maps of variables in the
- * order of precedence, merges them for that variable, and says which of them win and lose.
+ * Finds where the value of a variable comes from. It takes the *layers* of a host, which are its maps of variables in
+ * the order of precedence, merges them for that variable, and says which of them win and lose. For `db.port`:
+ *
+ *     group_vars/all.yml    db: {port: 5432}    loses
+ *     host_vars/db1.yml     db: {port: 6432}    wins
  */
 import { memo } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
@@ -30,9 +33,11 @@ export function createOriginFinder(
   const numberOf = createNumbering();
   const origins = new Map<string, Origin>();
   return (layers, around) => {
+    // A file that could not be read may set the variable too.
     const relevant = layers.filter(
       ({ vars, isUnread }) => isUnread === true || findEntry(vars, keys[0]),
     );
+    // The key of the cache is made of the identities of these objects.
     const parts = [...relevant.map(({ vars }) => vars), around.playLayers];
     const key = parts.map(numberOf).join();
     return memo(origins, key, () => ({
@@ -43,30 +48,36 @@ export function createOriginFinder(
   };
 }
 
-/** A *leaf* is a single value inside the part that `keys` name. A *contribution* is what one layer gives to a leaf. */
+/**
+ * Merges the layers for the part of a variable that `keys` name. A *leaf* is a single value inside that part. A
+ * *contribution* is what one layer gives to a leaf.
+ */
 function foldLayers(
   layers: readonly Layer[],
   keys: Keys,
 ): Omit<Origin, keyof Surroundings | 'sources'> {
-  const [key, ...below] = keys;
-  const whole = foldValue(layers, key);
+  const [name, ...below] = keys;
+  const whole = foldValue(layers, name);
   const leaves = explainLeaves(layers, keys);
-  // If no layer sets the part, the path may lead through a template or a list. What sets the whole variable then counts.
-  const deciding = leaves.some(({ winners }) => winners.length > 0)
+  // If no layer sets the part, the path may lead through a template or a list. What sets the whole variable then
+  // counts.
+  const decidingLeaves = leaves.some(({ winners }) => winners.length > 0)
     ? leaves
-    : explainLeaves(layers, [key]);
-  // One contribution for each layer, highest first, with the whole part that was asked for.
+    : explainLeaves(layers, [name]);
+  // Turns the winners or losers of all leaves into one contribution for each layer, highest first. Its `node` is the
+  // whole part that was asked for, and not only one leaf.
   const listByLayer = (pick: (leaf: Leaf) => readonly Contribution[]): readonly Contribution[] => {
+    // A `Map` keeps the last item of a key, so `reverse` makes it keep the first contribution of each layer.
     const byLayer = new Map(
-      deciding
+      decidingLeaves
         .flatMap(pick)
         .reverse()
         .map((contribution) => [contribution.layer, contribution]),
     );
     return layers.toReversed().flatMap((layer) => {
       const contribution = byLayer.get(layer);
-      const value = nodeAt(layer.vars, key);
-      const node = (value && descend(value, below)) ?? value;
+      const ofVariable = nodeAt(layer.vars, name);
+      const node = (ofVariable && descend(ofVariable, below)) ?? ofVariable;
       return contribution && node
         ? {
             ...contribution,
@@ -82,12 +93,13 @@ function foldLayers(
     written: whole && descend(whole, below),
     leaves,
     winners,
+    // A layer that wins any leaf does not count as a loser.
     losers: listByLayer((leaf) => leaf.losers).filter(
       ({ layer }) => !winners.some((contribution) => contribution.layer === layer),
     ),
     // The unread files that would win. If nothing sets the variable, any of them would.
     rivals: whole
-      ? [...new Set(deciding.flatMap((leaf) => leaf.rivals ?? []))]
+      ? [...new Set(decidingLeaves.flatMap((leaf) => leaf.rivals ?? []))]
       : layers.filter(({ isUnread }) => isUnread),
   };
 }

@@ -1,6 +1,7 @@
 /**
- * Evaluates the part of a variable that a question asks for, such as `db.port`, with the variables that a host has in one
- * place. If `db` itself is a template, that is evaluated, and `port` is taken from its result.
+ * Evaluates the part of a variable that a question asks for, such as `db.port`, with the variables that a host has in
+ * the inventory or in a play (a `Task`). If `db` itself is a template, that is evaluated, and `port` is taken from its
+ * result.
  */
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { nowhere } from '../../base/source/source.js';
@@ -23,7 +24,10 @@ export interface Secrecy {
   readonly hidesPasswords?: boolean;
 }
 
-/** The part of a variable that has to be evaluated for a path, and the keys that are left for its result. */
+/**
+ * The part of a variable that has to be evaluated. For `db.port` with `db: "{{ main_db }}"`, `node` is the template,
+ * `path` is `['db']`, and `rest` is `['port']`, which is looked up in the result.
+ */
 interface Template {
   readonly node: Node;
   readonly path: readonly string[];
@@ -31,8 +35,9 @@ interface Template {
 }
 
 /**
- * `whole` is the variable as it is written. Undefined if the value at the path has no template, is a secret that stays
- * hidden, or does not exist.
+ * Follows `keys` down to the first template, or to their end. `whole` is the variable as it is written, and `keys`
+ * start with its name. Undefined if the value at the path has no template, is a secret that stays hidden, or does not
+ * exist.
  */
 export function findTemplate(
   whole: Node,
@@ -42,6 +47,7 @@ export function findTemplate(
   let node: Node | undefined = whole;
   for (let depth = 1; node !== undefined && (reveals || !isSensitive(node)); depth++) {
     const key = keys[depth];
+    // With `reveals`, a value without templates is evaluated too, since that decrypts its `!vault` parts.
     if (key === undefined || isTemplate(node))
       return reveals || containsTemplate(node)
         ? { node, path: keys.slice(0, depth), rest: keys.slice(depth) }
@@ -51,24 +57,30 @@ export function findTemplate(
   return undefined;
 }
 
+/** The `value` of the result is the part that was asked for, and `ofTemplate` is all that the template gives. */
 export function evaluateTemplate(
   { evaluator, scope }: Task,
   template: Template,
   { reveals, hidesPasswords }: Secrecy,
 ): Result {
-  const used = hidesPasswords ? hidingResults(evaluator) : evaluator;
-  const result = evaluateValue(used, scope, template, reveals);
+  const guardedEvaluator = hidesPasswords ? hidingResults(evaluator) : evaluator;
+  const result = evaluateValue(guardedEvaluator, scope, template, reveals);
   const { value } = result;
   return { ...result, ofTemplate: value, value: value && descend(value, template.rest) };
 }
 
-/** Only Ansible's own variables have a value without being set. For the others, the result says why there is none. */
+/**
+ * Evaluates a variable that nothing sets. Only Ansible's own variables, such as `group_names`, have a value then. For
+ * the others, the `obstacles` of the result say why there is none: only a run knows it, as for a fact, or it is
+ * undefined.
+ */
 export function evaluateUnset(
   openTask: () => Task,
   [name, ...below]: Keys,
   secrecy: Secrecy,
 ): Result {
   if (isOwnName(name) || name === 'ansible_host') {
+    // `groups.web.0` becomes the template `{{ groups['web'][0] }}`.
     const subscripts = below.map((key) => (/^\d+$/.test(key) ? `[${key}]` : `['${key}']`));
     const node = templateAt(nowhere, `{{ ${name}${subscripts.join('')} }}`);
     return evaluateTemplate(openTask(), { node, path: [name], rest: [] }, secrecy);

@@ -1,7 +1,14 @@
 /**
- * The *catalog* of a project says what each step of its plays does on each host: which modules it calls with which
- * arguments, why it is skipped, or what could not be read. A *step* is a task, or the start of a play, role or file, as
- * the interpreter of plays comes to it. `tasks`, `render` and `diff` all get their answers here.
+ * The *catalog* of a project says what its plays do on each host. `tasks`, `render` and `diff` all get their answers
+ * here.
+ *
+ *     - package: {name: "{{ item }}"}    # on a host of `web`: two calls of `package`, with their arguments
+ *       loop: [git, nginx]               # on any other host: skipped, with the reason
+ *       when: "'web' in group_names"
+ *
+ * A *step* is a task, or the start of a play, role or file, at one place in the run of a play. Each step gives
+ * *entries* for a host: a call of a module, a skipped task, or an *unknown* entry for a role or file that could not be
+ * read.
  */
 import { addIfNew } from '../../base/data/arrays.js';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -42,16 +49,18 @@ import type { StepJob } from './job.js';
 import { findSpec } from './role-arguments.js';
 import { mayReach } from '../plays/conditions.js';
 
+/** The options with which a catalog is opened. */
 export interface CatalogQuestion extends SecretOptions, CallOptions {
   /** Without them, any tags may be selected. */
   readonly flags?: RunFlags | undefined;
-  /** True to find all inputs of the holes, which only a comparison needs. */
+  /** True to find all that a value depends on if only a run knows it. Only `diff` needs that. */
   readonly isCompared?: boolean;
 }
 
 export interface Catalog {
   readonly plays: Plays;
   readonly question: CatalogQuestion;
+  /** Goes through the plays without running them, and gives their steps. */
   readonly interpreter: Interpreter;
   /** In the order of their runs. */
   readonly planned: readonly PlannedPlay[];
@@ -68,6 +77,7 @@ export interface Catalog {
 }
 
 export function openCatalog(plays: Plays, question: CatalogQuestion): Catalog {
+  // `takeVisible` assumes that only the readable files set variables. `keep` caches the catalog for this question.
   const { interpreter, planned } = plays.takeVisible(question.flags);
   return interpreter.keep(question, openCatalog, () => {
     const controller = readController(
@@ -84,7 +94,7 @@ export function openCatalog(plays: Plays, question: CatalogQuestion): Catalog {
         renderer.scopes.open({ step, host }, locals);
       return { ...renderer, step, host, openScope };
     };
-    const list = (step: Step, host: string): readonly Entry[] => {
+    const listEntries = (step: Step, host: string): readonly Entry[] => {
       if (step.kind === 'task') return listCalls(openJob(step as TaskStep, host), question);
       if (step.kind === 'play') return [makePlayStartCall(openJob(step, host))];
       // The start of a role makes a call only if the role has `argument_specs` to check.
@@ -92,7 +102,8 @@ export function openCatalog(plays: Plays, question: CatalogQuestion): Catalog {
     };
     const callsOf: Catalog['callsOf'] = oncePerObject((step: Step): ByHost<readonly Entry[]> => {
       const original = originalOf(step);
-      if (original === step) return interpreter.sharing.share((host) => list(step, host));
+      // `share` evaluates the step once for all hosts that are alike.
+      if (original === step) return interpreter.sharing.share((host) => listEntries(step, host));
       // An earlier playbook has the same step after the same plays, so its entries only need this step as their place.
       const repeat = oncePerObject((entries: readonly Entry[]) =>
         entries.map((entry) => ({ ...entry, step })),
@@ -100,6 +111,7 @@ export function openCatalog(plays: Plays, question: CatalogQuestion): Catalog {
       return (host) => repeat(callsOf(original)(host));
     });
     const { hosts } = interpreter;
+    // `otherHost` stands for the hosts that the inventory lacks, and `implicit` is Ansible's implicit localhost.
     const hasHost = (host: string): boolean =>
       host === otherHost || host === hosts.implicit || hosts.read().hosts.has(host);
     return { hasHost, plays, question, interpreter, planned, access, engineOf, openJob, callsOf };
@@ -119,13 +131,15 @@ export function listStepsOf(
 }
 
 /**
- * Whether a step has entries in the catalog. Our own collection is left out, since services have entries of their own.
- * So are the files that an include may load only because its name may be any at all: it gets one unknown entry instead.
+ * Whether a step has entries in the catalog. The roles of this tool's own collection have none, since the services that
+ * they apply get entries of their own. An include whose name may be any at all, such as `"{{ file }}"`, gets one
+ * unknown entry, and the files that it may load get none.
  */
 export function isListed({ use, scope }: Step): boolean {
   return (
     !isOurs(use?.role.collection) &&
-    // `isWild` marks such a file. Handlers that a `meta: flush_handlers` runs are left out if that task is.
+    // `isWild` marks a file of such an include. `flush.meta` is the `meta: flush_handlers` that runs a handler, and the
+    // handler is listed only if that task is.
     !scope.conditions.some(
       ({ isWild, flush }) => isWild === true || (flush?.meta && !isListed(flush.meta)),
     )
@@ -133,8 +147,8 @@ export function isListed({ use, scope }: Step): boolean {
 }
 
 /**
- * Returns a function that gives what could not be read at one of the steps. A file that several of them load is named
- * once.
+ * Returns a function that gives what could not be read at one of the steps. The `gap` of an entry names the role or
+ * file. A broken file that several steps load is named once.
  */
 export function openUnknown(
   steps: readonly Step[],
@@ -155,6 +169,7 @@ export function listPlay({ callsOf }: Catalog, run: PlayRun, host: string): Play
     playbook,
     play: { name, node },
   } = run;
+  // A host never gets to the tasks of an included file that Ansible refuses to load.
   const steps = listStepsOf(run, host).filter((step) => !isInRefused(step));
   const unknownAt = openUnknown(steps, host);
   const nameOfHandler = (step: Step): string => {
@@ -162,7 +177,9 @@ export function listPlay({ callsOf }: Catalog, run: PlayRun, host: string): Play
     const [entry] = isTemplated(written) ? callsOf(step)(host) : [];
     return entry && entry.kind !== 'unknown' ? nameOf(segmentsOf(entry.name) ?? []) : written;
   };
+  // Gives the roles just before a step that the host skips because it has run them already.
   const skippedBefore = openSkippedRoles(run, host, isListed);
+  // `withNotified` keeps only the handlers that may run.
   const entries = withNotified(steps, {
     host,
     nameOfHandler,
@@ -185,12 +202,12 @@ export function listRuns({ planned }: Catalog, host: string): readonly PlayRun[]
   );
 }
 
-/** Whether the play is one of our own playbook, which applies the services. */
+/** Whether the play is in this tool's own playbook, which applies the services of an inventory. */
 export function isDeploy({ folder }: Play): boolean {
   return /[/\\]inventory_script[/\\]core[/\\]playbooks$/.test(folder.path);
 }
 
-/** A playbook that could not be read may reach any host. */
+/** An unknown entry for each playbook that could not be read, since it may reach any host. */
 export function listUnreadPlaybooks({ interpreter, plays }: Catalog): readonly Unknown[] {
   return [...interpreter.project.gaps, ...listEncryptedPlaybooks(plays)].flatMap((gap) =>
     isOurs(gap.name) ? [] : toUnknown(gap, undefined),
@@ -201,7 +218,7 @@ export function listUnreadPlaybooks({ interpreter, plays }: Catalog): readonly U
 export function listUnreadVaults(catalog: Catalog, host: string): readonly string[] {
   const listVaults = (step: Step): readonly Gap[] => {
     const vaults = listVarsGaps(step, host).filter(({ kind }) => kind === 'encrypted');
-    // Asked last, since deciding whether a role has run before takes the tasks of that role.
+    // `mayReach` is asked last, since deciding whether a role has run before takes the tasks of that role.
     return vaults.length > 0 && mayReach(step, host) ? vaults : [];
   };
   const gaps = listRuns(catalog, host).flatMap((run) => run.steps.flatMap(listVaults));

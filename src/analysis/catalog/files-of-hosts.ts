@@ -1,7 +1,13 @@
 /**
- * Lists the files that the plays and services write on each host, with their contents, for `render` and `diff`. It goes
- * through the calls of `template` and `copy` in the catalog, and keeps for each destination the last certain write and
- * those after it.
+ * Lists the files that the plays and services write on each host, with their contents, for `render` and `diff`. For
+ * each destination, it keeps the last certain write and those after it:
+ *
+ *     - copy: {dest: /etc/motd, content: a}                          # replaced, and dropped
+ *     - copy: {dest: /etc/motd, content: b}                          # kept
+ *     - {copy: {dest: /etc/motd, content: c}, when: probe.changed}   # kept, with its condition
+ *
+ * The writes come from the *catalog*, which evaluates a *step* (a task at one place of a play) for a host. That gives
+ * *entries*, of which the calls of `template` and `copy` have `files`.
  */
 import { segmentsOf } from '../host-files/arguments.js';
 import { nameOf } from '../host-files/contents.js';
@@ -61,7 +67,7 @@ export interface Within {
   ) => readonly Entry[];
   /** The calls that a host makes at a step. */
   readonly calls: ReadonlyMap<Step, ReadonlyMap<string, readonly Entry[]>>;
-  /** The step in `calls` that has the components of the services. */
+  /** The step in `calls` that has the components of the services: their binaries, configs and processes. */
   readonly componentStep: Step | undefined;
 }
 
@@ -76,17 +82,17 @@ export function listHostFiles(
   question: FileQuestion,
   ofServices = plays,
 ): readonly HostFile[] {
-  const { host: only, tasks = allTasks, within } = question;
+  const { host: onlyHost, tasks = allTasks, within } = question;
   const catalog = openCatalog(plays, question);
   const { hosts } = catalog.interpreter.hosts.read();
   const files = new Map<string, GrowingFile>();
   /**
    * Adds the writes of some calls that the host `runner` makes. Files with an empty `playbook` belong to no single one.
    */
-  const add = (playbook: string, runner: string, entries: readonly Entry[]): void => {
+  const addEntries = (playbook: string, runner: string, entries: readonly Entry[]): void => {
     for (const write of entries.flatMap((entry) => (entry.kind === 'call' ? entry.files : []))) {
       const host = findReceiver(hosts, runner, write);
-      if (only !== undefined && host !== only) continue;
+      if (onlyHost !== undefined && host !== onlyHost) continue;
       const { path } = write;
       const key = `${playbook}\n${host}\n${path}`;
       const file = memo(files, key, () => ({ host, path, playbook, writes: [] }));
@@ -96,12 +102,12 @@ export function listHostFiles(
   // With `within`, the caller chooses the playbooks. Otherwise, a play counts if it may write on the wanted host.
   const mayWrite = (planned: PlannedPlay): boolean =>
     within?.hasPlaybook(planned.playbook) ??
-    (only === undefined ||
-      appliesTo(planned, only) !== 'no' ||
-      mayDelegate(plays.project, planned, only));
+    (onlyHost === undefined ||
+      appliesTo(planned, onlyHost) !== 'no' ||
+      mayDelegate(plays.project, planned, onlyHost));
   /** Evaluates a task in full only if its destination may be one of the paths. */
   const listIfWanted = (step: Step, host: string, paths: readonly string[]): readonly Entry[] =>
-    openCatalog(plays, ofDestinations)
+    openCatalog(plays, onlyDestinations)
       .callsOf(step)(host)
       .some((entry) => entry.kind === 'call' && leadsToAny(entry, paths))
       ? catalog.callsOf(step)(host)
@@ -116,17 +122,18 @@ export function listHostFiles(
       .filter(writesFiles)
       .filter((step) => within?.calls.has(step) === true || tasks.hasStep(step));
     for (const step of writers)
-      for (const host of listRunners(step, only, within?.hosts)) {
+      for (const host of listRunners(step, onlyHost, within?.hosts)) {
         // Without `within`, every writer is evaluated. With it, the caller has the calls or decides how to get them.
         const entries =
           within?.calls.get(step)?.get(host) ??
           within?.listOthers(step, host, () => listIfWanted(step, host, within.paths)) ??
           catalog.callsOf(step)(host);
-        add(plays.project.isNamed ? '' : planned.playbook, host, entries);
+        // Playbooks that the user has named run one after another, and so write the same files.
+        addEntries(plays.project.isNamed ? '' : planned.playbook, host, entries);
       }
   }
   for (const [host, entries] of listServiceCalls(openCatalog(ofServices, question), question))
-    add('', host, entries);
+    addEntries('', host, entries);
   return [...files.values()];
 }
 
@@ -134,7 +141,7 @@ export function listHostFiles(
  * The question for a second catalog that evaluates only destinations, since arguments such as `content` may cost far
  * more. `_raw_params` and `_variable_params` may hold a `dest`.
  */
-const ofDestinations = { isCompared: true, onlyArguments: /^(?:dest$|_)/ };
+const onlyDestinations = { isCompared: true, onlyArguments: /^(?:dest$|_)/ };
 
 /** Whether the destination of a call is one of these paths, or may be a folder above one. */
 function leadsToAny({ args }: Call, paths: readonly string[]): boolean {
@@ -143,12 +150,13 @@ function leadsToAny({ args }: Call, paths: readonly string[]): boolean {
   return dest.startsWith('.') || paths.some((path) => path.startsWith(dest));
 }
 
+/** Pairs each host with the calls that its services make. */
 function listServiceCalls(
   catalog: Catalog,
-  { host: only, within }: FileQuestion,
+  { host: onlyHost, within }: FileQuestion,
 ): readonly (readonly [string, readonly Entry[]])[] {
   const evaluated = within?.componentStep && within.calls.get(within.componentStep);
-  return [...listAssignedServices(catalog, only)]
+  return [...listAssignedServices(catalog, onlyHost)]
     .filter(([host]) => within?.hosts.has(host) !== false)
     .map(([host, services]) => [
       host,
@@ -168,6 +176,7 @@ export function findReceiver(
   return controllerNames.has(target) && !hosts.has(target) ? 'localhost' : target;
 }
 
+/** A quick test of the text of a file of tasks, which spares the others the parser. */
 function mayWriteFiles({ text }: Source): boolean {
   return /template|copy/.test(text);
 }
@@ -175,11 +184,12 @@ function mayWriteFiles({ text }: Source): boolean {
 type GrowingFile = HostFile & { writes: FileWrite[] };
 
 /**
- * A write without conditions replaces the earlier ones. But if `a.conf` and then `b.conf` are copied to `/etc/app`, that
- * may be a folder. The earlier file then lies *beside* the later one, so it stays, with that as its condition.
+ * A write without conditions replaces the earlier ones. But if `a.conf` and then `b.conf` are copied to `/etc/app`,
+ * that may be a folder. The earlier file then lies *beside* the later one, so it stays, with that as its condition.
  */
 function addWrite(file: GrowingFile, write: FileWrite): void {
   const replaced = write.conditions.length === 0 ? file.writes : [];
+  // The write inherits `mode`, `owner` and `group` from those that it replaces.
   const withAttributes = keepAttributes(
     replaced.filter((earlier) => !liesBeside(earlier)),
     write,
@@ -194,24 +204,31 @@ export function isDelegated(step: Step): boolean {
 }
 
 /**
- * The hosts for which a task must be evaluated, to find the files of the host `only` or of the `needed` hosts. With
- * `delegate_to`, any host of the play may write such a file. `otherHost` is made up, and has no files.
+ * The hosts for which a task must be evaluated, to find the files of `onlyHost` or of `neededHosts`. With
+ * `delegate_to`, any host of the play may write such a file. `otherHost` stands for the hosts that the inventory lacks,
+ * and has no files.
  */
 function listRunners(
   step: TaskStep,
-  only: string | undefined,
-  needed: ReadonlySet<string> | undefined,
+  onlyHost: string | undefined,
+  neededHosts: ReadonlySet<string> | undefined,
 ): readonly string[] {
-  const writesOnRunner = !isDelegated(step) && only !== 'localhost';
+  const writesOnRunner = !isDelegated(step) && onlyHost !== 'localhost';
   const hosts =
-    only !== undefined && writesOnRunner ? [only] : [...(step.scope.hosts ?? step.run.listHosts())];
+    onlyHost !== undefined && writesOnRunner
+      ? [onlyHost]
+      : [...(step.scope.hosts ?? step.run.listHosts())];
   return hosts.filter(
-    (host) => host !== otherHost && (!writesOnRunner || needed?.has(host) !== false),
+    (host) => host !== otherHost && (!writesOnRunner || neededHosts?.has(host) !== false),
   );
 }
 
-/** Whether the destination may be a folder, into which both files go under their own names. A config, and `content`, always write a file. */
+/**
+ * Whether the destination may be a folder, into which both files go under their own names. The config of a service, and
+ * a `copy` with `content`, always write a file.
+ */
 function mayLieBeside(earlier: FileWrite, later: FileWrite): boolean {
+  // The name is empty for a write that cannot go into a folder.
   const names = [earlier, later].map(({ source = '', dest }) => (dest ? basename(source) : ''));
   return names[0] !== names[1] && !names.includes('');
 }
@@ -235,7 +252,10 @@ function mayDelegate(project: Project, { play }: PlannedPlay, host: string): boo
   );
 }
 
-/** What could not be read in the plays of a host. With `tasks`, a file of tasks that cannot have one of these is not parsed. */
+/**
+ * What could not be read in the plays of a host. With `tasks`, a file that cannot have any of the chosen tasks is not
+ * parsed.
+ */
 export function listUnknownOf(catalog: Catalog, host: string, tasks?: TaskChoice): readonly Gap[] {
   const ofPlays = listRuns(catalog, host).flatMap((run) => {
     const mayWrite: FileTest = (source, step) =>

@@ -1,6 +1,10 @@
 /**
  * Evaluates one call of a module, for one host and one item of the loop: its arguments and keywords, the files that it
- * writes, and why it fails.
+ * writes, and why it fails (its *fault*).
+ *
+ *     - copy: {content: "{{ port }}", dest: "/etc/{{ item }}"}
+ *
+ * With `port: 80` and the item `app`, the call has the arguments `content` and `dest`, and writes `80` to `/etc/app`.
  */
 import { listLeaves, openArguments, isOn } from '../host-files/arguments.js';
 import { nameOf } from '../host-files/contents.js';
@@ -19,12 +23,15 @@ import { listNamedInputs } from './named-files.js';
 import { findRefusedCheck } from './refused-conditions.js';
 import type { TaskJob } from './job.js';
 
+/** A task on one host, with all that is needed to evaluate its templates. */
 export interface CallJob extends TaskJob, Pick<WriteJob, 'isWanted'> {
+  /** The name, module, tags and place of the task, which are copied into the call. */
   readonly named: Named;
   /** If set, only these arguments are evaluated, and no keyword. */
   readonly onlyArguments?: RegExp | undefined;
 }
 
+/** `pass` has the variables for one item of the loop, and what the loop and the conditions have shown. */
 export function makeCall(job: CallJob, pass: CallPass): Call {
   const { step, onlyArguments } = job;
   const { scope, locals } = pass;
@@ -36,29 +43,34 @@ export function makeCall(job: CallJob, pass: CallPass): Call {
     return madeUpCall(job.named, { args });
   }
   const { call: evaluated, ...problems } = evaluateCall(job, pass);
-  const checked = { ...evaluated, refusal: pass.refusal ?? findRefusedCheck(job, locals) };
-  const call = job.engine.isCompared ? forComparison(job, locals, checked) : checked;
-  // Ansible meets an early fault whatever the task's own `when` says.
-  const reached = pass.earlyFault
+  // A refusal is a condition that gives no boolean, which fails from ansible-core 2.19 on.
+  const withRefusal = { ...evaluated, refusal: pass.refusal ?? findRefusedCheck(job, locals) };
+  // For `diff`, conditions such as `failed_when` are evaluated too.
+  const call = job.engine.isCompared ? forComparison(job, locals, withRefusal) : withRefusal;
+  // Ansible meets an early fault, such as a failing loop, whatever the task's own `when` says. So that `when` is
+  // dropped from the conditions of the call.
+  const finalCall = pass.earlyFault
     ? { ...call, conditions: call.conditions.filter(({ when }) => when?.step !== step) }
     : call;
-  const fault = findFault(job, pass, reached, problems);
-  return fault === undefined ? reached : { ...reached, fault };
+  const fault = findFault(job, pass, finalCall, problems);
+  return fault === undefined ? finalCall : { ...finalCall, fault };
 }
 
 function evaluateCall(job: CallJob, pass: CallPass): ArgumentProblems & { readonly call: Call } {
   const { engine, step } = job;
   const { scope, conditions } = pass;
+  // `read` evaluates one value. It adds to `failures`, and notes in `wholeEntries` a value such as `hostvars[host]`.
   const { read, failures, wholeEntries } = openArguments(job, scope);
   const module = readModule(step, read);
+  // `observe` gives the `result` of a function, with the notes and undefined names that came up while it ran.
   const ofArguments = engine.observe(() => readArguments(step, module, read));
   const args = ofArguments.result;
   // `failures` grows with each `read`. So far, it has only those of the module and the arguments.
-  const [message] = failures;
+  const [argumentFailure] = failures;
   // An argument also fails if it holds a whole entry of `hostvars` in which a variable is undefined.
-  const inEntry = findFailingEntry(job, wholeEntries);
+  const hostvarsFault = findFailingEntry(job, wholeEntries);
   const ofKeywords = engine.observe(() => readKeywords(step, read));
-  const hasFailingKeyword = message === undefined && failures.length > 0;
+  const hasFailingKeyword = argumentFailure === undefined && failures.length > 0;
   const keywords = new Map([
     ...ofKeywords.result,
     ...readAnsibleVariables({ step, host: job.host }, read, engine.isCompared),
@@ -68,15 +80,19 @@ function evaluateCall(job: CallJob, pass: CallPass): ArgumentProblems & { readon
   const files = writesFiles(step)
     ? listWrites({ ...job, ...pass, args, keywords, notifies, isPrivate: isPrivate(keywords) })
     : [];
+  // The variables that the task has read, and that nothing sets.
   const unset = job.scopes.unsetAt(step);
+  // What the call depends on through the files that it names, such as the text of a script.
   const inputs = listNamedInputs(job, scope, module, args);
-  // `excused` has the undefined names and keys that became holes, so that the evaluation could go on.
+  // `excused` has the undefined names and keys that were left open in the result, so that the evaluation could go on.
   const missingNames = [
     ...keepUndefined(job, ofArguments.excused),
     ...listMissingInFiles(files, unset),
   ];
-  const inArgument =
-    message === undefined ? inEntry : expressionFault(message, step.node, { missingNames });
+  const argumentFault =
+    argumentFailure === undefined
+      ? hostvarsFault
+      : expressionFault(argumentFailure, step.node, { missingNames });
   return {
     call: {
       ...job.named,
@@ -92,7 +108,7 @@ function evaluateCall(job: CallJob, pass: CallPass): ArgumentProblems & { readon
       used: job.sources.used,
       notes: [...ofArguments.notes.keys()],
     },
-    inArguments: hasFailingKeyword ? findFailingKeyword(job, scope) : inArgument,
+    inArguments: hasFailingKeyword ? findFailingKeyword(job, scope) : argumentFault,
     lackedNames: [...missingNames, ...keepUndefined(job, ofKeywords.excused)],
   };
 }

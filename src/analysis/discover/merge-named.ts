@@ -15,7 +15,10 @@ import type { System } from '../../base/platform/system.js';
 import { ordinaryMember, type Member } from './member.js';
 import { varsFoldersIn } from '../vars-use/vars-paths.js';
 
-/** What one operand stands for on its own. */
+/**
+ * What one operand of the command line stands for on its own. Its `members` are the inventories: one for a file, and
+ * any number for a folder that was searched.
+ */
 export interface Expansion {
   /** Absolute. */
   readonly path: string;
@@ -26,45 +29,54 @@ export interface Expansion {
 }
 
 /**
- * Each merged environment takes the place of its first operand. A member with a `path` is a typed inventory, and is
- * never merged. One without is *ordinary*: its sources have Ansible's formats.
+ * Each merged environment takes the place of its first operand. A member with a `path` is an inventory in this tool's
+ * own format (a *typed* one), and is never merged. A member without it is *ordinary*: its sources have Ansible's
+ * formats.
  */
 export function mergeNamed(system: System, expansions: readonly Expansion[]): readonly Expansion[] {
   const isOrdinary = ({ members }: Expansion): boolean =>
     members.some(({ path }) => path === undefined);
   if (!expansions.some(isOrdinary)) return expansions;
   const hasFiles = expansions.some((operand) => isOrdinary(operand) && !isHostList(operand));
-  // The operands that are added to each environment, and form none of their own.
-  const shared = new Set(
+  // The operands that are added to each environment, and form none of their own. A list of hosts is one of them only
+  // if there are files to add it to.
+  const addedToAll = new Set(
     expansions.filter(
       (operand) => (hasFiles && isHostList(operand)) || holdsOnlyVariables(system, operand),
     ),
   );
-  const named = expansions.filter((operand) => isNamedSource(operand) && !shared.has(operand));
+  const mergeable = expansions.filter(
+    (operand) => isNamedSource(operand) && !addedToAll.has(operand),
+  );
   // Maps the first operand of each merged environment to all its operands.
-  const groups = new Map(groupByFolder(system, named).map((group) => [group[0], new Set(group)]));
-  // Gives a member the sources of its group and the shared ones, in the order of the command line.
-  const complete = (member: Member, group: ReadonlySet<Expansion>): Member => {
+  const groupByFirst = new Map(
+    groupByFolder(system, mergeable).map((group) => [group[0], new Set(group)]),
+  );
+  // Gives a member the sources of its group and those that are added to all, in the order of the command line.
+  const withAllSources = (member: Member, group: ReadonlySet<Expansion>): Member => {
     const sources = expansions.flatMap((operand) => {
       // For a folder that was searched, the member keeps the sources that the search has found.
       if (group.has(operand) && !isNamedSource(operand)) return member.environment.sources;
-      return group.has(operand) || shared.has(operand) ? sourceOf(operand) : [];
+      return group.has(operand) || addedToAll.has(operand) ? sourceOf(operand) : [];
     });
     const environment = { ...member.environment, sources };
     return { ...member, ...ordinaryMember(system, environment, member.isBesideTyped) };
   };
   return expansions.flatMap((operand) => {
     // A named source that is not the first of its group gets no group, and is dropped. Any other operand stands alone.
-    const group = groups.get(operand) ?? (isNamedSource(operand) ? undefined : new Set([operand]));
-    if (group === undefined || shared.has(operand)) return [];
+    const group =
+      groupByFirst.get(operand) ?? (isNamedSource(operand) ? undefined : new Set([operand]));
+    if (group === undefined || addedToAll.has(operand)) return [];
     const members = operand.members.map((member) =>
-      member.path ? member : complete(member, group),
+      member.path ? member : withAllSources(member, group),
     );
     return { ...operand, members };
   });
 }
 
-/** Whether the operand is itself a source in Ansible's formats, and not a typed inventory or a folder that was searched. */
+/**
+ * Whether the operand is itself a source in Ansible's formats, and not a typed inventory or a folder that was searched.
+ */
 function isNamedSource({ members: [member, ...others] }: Expansion): boolean {
   return others.length === 0 && !member?.path && member?.environment.origin === 'named';
 }
@@ -73,6 +85,7 @@ function sourceOf({ path, members: [member] }: Expansion): string {
   return member?.environment.sources[0] ?? path;
 }
 
+/** A list of hosts such as `web1,` is the only source that is no absolute path. */
 function isHostList(expansion: Expansion): boolean {
   return !isAbsolute(sourceOf(expansion));
 }
@@ -83,19 +96,22 @@ function holdsOnlyVariables(system: System, { path, members }: Expansion): boole
   );
 }
 
-/** Groups operands by their folders. All values of `-i` are one group, together with the other operands in their folders. */
+/**
+ * Groups operands by their folders. All values of `-i` are one group, together with the other operands in their
+ * folders.
+ */
 function groupByFolder(
   system: System,
-  named: readonly Expansion[],
+  mergeable: readonly Expansion[],
 ): readonly (readonly [Expansion, ...Expansion[]])[] {
   const folderOf = (operand: Expansion): string =>
     system.realPath(
       system.kindOf(operand.path) === 'folder' ? operand.path : dirname(operand.path),
     );
-  const ofFlags = new Set(named.filter(({ isFlag }) => isFlag).map(folderOf));
+  const foldersOfFlags = new Set(mergeable.filter(({ isFlag }) => isFlag).map(folderOf));
   return [
-    ...groupedBy(named, (operand) =>
-      ofFlags.has(folderOf(operand)) ? '' : folderOf(operand),
+    ...groupedBy(mergeable, (operand) =>
+      foldersOfFlags.has(folderOf(operand)) ? '' : folderOf(operand),
     ).values(),
   ];
 }

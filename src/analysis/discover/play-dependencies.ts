@@ -1,6 +1,8 @@
 /**
  * Lists the files and folders through which the playbooks of a project can change what its hosts get, such as the
- * `group_vars` beside a playbook, or the roles that it uses. `affected-environments.ts` compares them with a change.
+ * `group_vars` beside a playbook, or the roles that it uses. `affected-environments.ts` compares them with a change, to
+ * tell that an edit of `playbooks/group_vars/web.yml` affects staging. An *environment*, such as staging, is a list of
+ * inventory sources that Ansible merges.
  */
 import { dirname } from 'node:path';
 import { isPlaybook, mayBeReached } from '../file-users/may-be-reached.js';
@@ -33,56 +35,61 @@ interface PlayDependencies {
 }
 
 export interface PlayDependencyLister {
+  /** What the playbooks of an environment's project bring. */
   ofPlaybooks(environment: Environment): PlayDependencies;
   /** Returns a function that lists those of the paths that any play or role of an environment's project may use. */
   among(paths: readonly string[]): (environment: Environment) => readonly string[];
-  /** The roles and other files of the services of a typed inventory. */
+  /** The roles and other files of the services that an inventory in this tool's own format declares. */
   ofServices(inventory: string, services: readonly Service[]): readonly string[];
 }
 
 /**
  * Playbooks are searched only if a variables folder has changed, and once for all environments that see the same ones.
  * Which hosts a play applies to is not checked. `machine` is the real file system, on which the root of a project is
- * looked for, while `all` may show a Git revision. `playbooks` are the values of `--playbook`.
+ * looked for, while `allFiles` may show a Git revision. `playbooks` are the values of `--playbook`.
  */
 export function playDependencyLister(
-  all: Files,
+  allFiles: Files,
   machine: System,
   playbooks: readonly string[],
   isChanged: (path: string) => boolean,
 ): PlayDependencyLister {
-  const { system } = all;
+  const { system } = allFiles;
   const machineConfig = readAnsibleConfig(machine);
-  const results = new Map<string, PlayDependencies>();
+  const cache = new Map<string, PlayDependencies>();
+  // Whether any `group_vars` or `host_vars` of the project has changed, outside its roles.
   const hasChangedVars = (root: string): boolean => {
-    const files = openProjectFiles(all, [root]);
-    return walkOutsideRoles(all, root)
+    const files = openProjectFiles(allFiles, [root]);
+    return walkOutsideRoles(allFiles, root)
       .varsParents.flatMap(varsFoldersIn)
       .some((folder) => isChanged(folder) || files.listFiles(folder).some(isChanged));
   };
   const locate = (environment: Environment): ProjectLocation =>
-    locateProject(all, environment, machine, machineConfig);
+    locateProject(allFiles, environment, machine, machineConfig);
   return {
     among(paths) {
-      const listIn = oncePerKey((root) =>
+      const listUsedInRoot = oncePerKey((root) =>
         paths.filter((path) => {
           const file = withRealFolder(system, path);
-          return isWithin(root, file) && mayBeReached(all, root, [], file);
+          return isWithin(root, file) && mayBeReached(allFiles, root, [], file);
         }),
       );
-      return (environment) => (paths.length === 0 ? [] : listIn(locate(environment).root));
+      return (environment) => (paths.length === 0 ? [] : listUsedInRoot(locate(environment).root));
     },
     ofPlaybooks(environment) {
       const { sources, config } = environment;
       const { folder, root } = locate(environment);
       // An inventory in a folder that the search for playbooks skips may see other playbooks than the rest.
-      const skipped = pathAndParents(folder).find((parent) => isSkippedFolder(system, parent));
-      return memo(results, [root, skipped, config].join('\n'), () => {
+      const skippedFolder = pathAndParents(folder).find((parent) =>
+        isSkippedFolder(system, parent),
+      );
+      return memo(cache, [root, skippedFolder, config].join('\n'), () => {
         if (playbooks.length === 0 && !hasChangedVars(root)) return { variables: [], others: [] };
-        const configured = all.withConfig(config);
+        const configured = allFiles.withConfig(config);
         const project = openProject(configured, { inventories: sources, root, playbooks });
         return {
           variables: listVariables(project),
+          // `isNamed` is true if the user has named the playbooks.
           others: project.isNamed ? listPlayFiles(project) : [],
         };
       });
@@ -93,7 +100,7 @@ export function playDependencyLister(
       if (plays.length === 0) return [];
       const root = findRoot(machine, machine.realPath(dirname(inventory)), machineConfig);
       const request = { inventories: [inventory], root, services: plays, isSearched: false };
-      return listPlayFiles(openProject(all, request));
+      return listPlayFiles(openProject(allFiles, request));
     },
   };
 }
@@ -106,45 +113,51 @@ interface ProjectLocation {
 
 /** `defaultConfig` applies if the environment has no `ansible.cfg` of its own. */
 function locateProject(
-  all: Files,
+  allFiles: Files,
   { sources, config }: Environment,
   machine: System,
   defaultConfig: AnsibleConfig,
 ): ProjectLocation {
-  const folder = machine.realPath(findSourceFolders(all.system, sources)[0] ?? all.system.cwd);
-  const settings = config === undefined ? defaultConfig : all.withConfig(config).config();
+  const folder = machine.realPath(
+    findSourceFolders(allFiles.system, sources)[0] ?? allFiles.system.cwd,
+  );
+  const settings = config === undefined ? defaultConfig : allFiles.withConfig(config).config();
   return { folder, root: findRoot(machine, folder, settings) };
 }
 
 /** Whether the project of any of the environments has a playbook. */
-export function hasPlaybooks(all: Files, environments: readonly Environment[]): boolean {
+export function hasPlaybooks(allFiles: Files, environments: readonly Environment[]): boolean {
   const roots = environments.map(
-    (environment) => locateProject(all, environment, all.system, all.config()).root,
+    (environment) => locateProject(allFiles, environment, allFiles.system, allFiles.config()).root,
   );
   return [...new Set(roots)].some((root) =>
-    walkOutsideRoles(all, root).files.some((path) => isPlaybook(all, path)),
+    walkOutsideRoles(allFiles, root).files.some((path) => isPlaybook(allFiles, path)),
   );
 }
 
 /** Lists the variables folders and also their files, because a link among these can lead out of the folder. */
 function listVariables(project: Project): readonly string[] {
   const { files, plays, gaps } = project;
-  // A playbook with errors has no plays, but the variables folders beside it count too.
-  const besideBroken = gaps
+  // The `gaps` are the playbooks that could not be read. A playbook with errors has no plays, but the variables folders
+  // beside it count too.
+  const foldersOfBrokenPlaybooks = gaps
     .filter(({ kind }) => kind === 'invalid')
     .map(({ span }) => dirname(span.source.path));
   const folders = [
-    ...new Set([...plays.map(({ folder }) => folder.path), ...besideBroken]),
+    ...new Set([...plays.map(({ folder }) => folder.path), ...foldersOfBrokenPlaybooks]),
   ].flatMap(varsFoldersIn);
   const loaded = listLoadedFiles(project).flatMap(({ paths }) => paths);
   return [
     ...folders,
     ...folders.flatMap((folder) => files.listFiles(folder)),
+    // The files in any `group_vars` or `host_vars` that a play loads by name.
     ...loaded.filter((path) => findVarsParent(project, path) !== undefined),
   ];
 }
 
+/** The playbooks of a project, their roles and files of tasks, and the files that they load other than by a lookup. */
 function listPlayFiles(project: Project): readonly string[] {
+  // A scope is the play's own tasks, or one `use` of a role in a play.
   const scopes = listScopes(project);
   return [
     ...new Set([

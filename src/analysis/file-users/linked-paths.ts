@@ -13,10 +13,13 @@ interface Link {
   readonly target: string;
 }
 
-/** `path` is a real path. A folder, such as a submodule, also has the links that lead into it. */
-export function listLinkedPaths(all: Files, root: string, path: string): readonly string[] {
-  return all
-    .keep(listLinks, root, () => listLinks(all, root))
+/**
+ * `path` is a real path. For a folder, such as a submodule, the result also has the links that lead into it. The links
+ * of a project are listed once, and `keep` caches them.
+ */
+export function listLinkedPaths(files: Files, root: string, path: string): readonly string[] {
+  return files
+    .keep(listLinks, root, () => listLinks(files, root))
     .flatMap((link) => {
       if (isWithin(link.target, path)) return join(link.path, relativePath(link.target, path));
       return isWithin(path, link.target) ? link.path : [];
@@ -27,14 +30,15 @@ export function listLinkedPaths(all: Files, root: string, path: string): readonl
  * All links of the project, except those to a folder above themselves. Such a link, as in the tests of a role, would
  * give every file another path.
  */
-function listLinks(all: Files, root: string): readonly Link[] {
-  const { system } = all;
+function listLinks(files: Files, root: string): readonly Link[] {
+  const { system } = files;
   const folders = [root];
-  const skipsFolder = (folder: string): boolean => {
+  // The walk asks for each folder whether to skip it. This skips none, and uses the question to collect the folders.
+  const collectFolder = (folder: string): boolean => {
     folders.push(folder);
     return false;
   };
-  all.walk([root], { maxEntries, skipsFolder });
+  files.walk([root], { maxEntries, skipsFolder: collectFolder });
   return folders
     .flatMap((folder) => listInFolder(system, folder))
     .map((path) => ({ path, target: system.realPath(path) }))

@@ -1,11 +1,11 @@
 /**
- * Lists the places that may read a group, also without spelling out its name. Each gets a pattern with the fixed text
- * of the name:
+ * Lists the places that may read a group, also without spelling out its name. Each place gets a pattern with the fixed
+ * text of the name:
  *
  *     groups['cache_' ~ site]      cache_*
  *     hosts: "cache_{{ site }}"    cache_*
  *
- * It may find too many: a group is ruled out only if it does not fit the pattern.
+ * The list may have too many places: a group is ruled out only if it does not fit the pattern.
  */
 import { findKind } from '../../ansible/files/file-kind.js';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -52,14 +52,19 @@ export interface Expression {
   readonly code: JinjaCode;
 }
 
-/** Searches the project, and also the files in `others`, such as those of an inventory. */
-export function listGroupReads(project: Project, others: readonly Source[]): readonly GroupRead[] {
-  const inOthers = others.filter(({ text }) => mayReadGroups.test(text));
-  return [...listInProject(project), ...inOthers.flatMap((source) => listInFile(project, source))];
+/** Searches the project, and also the files in `extraSources`, such as those of an inventory. */
+export function listGroupReads(
+  project: Project,
+  extraSources: readonly Source[],
+): readonly GroupRead[] {
+  // `mayReadGroups` is a quick test of a text, which spares most files the parser.
+  const mayRead = extraSources.filter(({ text }) => mayReadGroups.test(text));
+  return [...listInProject(project), ...mayRead.flatMap((source) => listInFile(project, source))];
 }
 
+/** The reads in the templated `hosts` of plays, and in the files of the project and of its plays. */
 const listInProject = oncePerObject((project: Project): readonly GroupRead[] => {
-  const inHosts = project.plays.flatMap(({ node }) => {
+  const inHostsOfPlays = project.plays.flatMap(({ node }) => {
     const hosts = nodeAt(node, 'hosts');
     return hosts && stringsOf(hosts).some(isTemplated) ? listInPatterns(hosts) : [];
   });
@@ -69,16 +74,19 @@ const listInProject = oncePerObject((project: Project): readonly GroupRead[] => 
   const sources = [...new Set([...listFilesOfPlays(project), ...projectFiles])].flatMap(
     (path) => project.files.readIf(path, (text) => mayReadGroups.test(text)) ?? [],
   );
-  return [...inHosts, ...sources.flatMap((source) => listInFile(project, source))];
+  return [...inHostsOfPlays, ...sources.flatMap((source) => listInFile(project, source))];
 });
 
+/** The reads in the Jinja of a file, and in its `with_inventory_hostnames` loops. */
 function listInFile(project: Project, source: Source): readonly GroupRead[] {
-  // A typed inventory, and the configuration of an inventory plugin, also have expressions without braces.
+  // An inventory in this tool's own format (`typed`), and the configuration of an inventory plugin, also have
+  // expressions without braces.
   const inventory = ['typed', 'dynamic'].includes(findKind(source))
     ? parseQuietly(project.files.all, source)
     : undefined;
-  const codes = inventory ? listCodesOfInventory(inventory) : listCodesOfFile(project, source);
-  const inCodes = codes.flatMap((code) =>
+  const jinjaTexts = inventory ? listCodesOfInventory(inventory) : listCodesOfFile(project, source);
+  // In `groups['cache_' ~ site]`, `operand` is the expression in the brackets, and `reader` is the place to report.
+  const inJinja = jinjaTexts.flatMap((code) =>
     (mayReadGroups.test(code.value) ? listGroupOperands(parseCode(code).statements) : []).flatMap(
       ({ reader, operand, patterns }) => {
         const name = operand && ({ kind: 'expression', node: operand, code } as const);
@@ -92,7 +100,7 @@ function listInFile(project: Project, source: Source): readonly GroupRead[] {
   const loops = collectFromNodes(root ? [root] : [], (node, entry) =>
     /^with_[\w.]*inventory_hostnames$/.test(entry?.key ?? '') ? node : undefined,
   );
-  return [...inCodes, ...loops.flatMap(listInPatterns)];
+  return [...inJinja, ...loops.flatMap(listInPatterns)];
 }
 
 /** The groups that patterns of hosts may name, as in the value of `hosts` or `with_inventory_hostnames`. */
@@ -101,6 +109,7 @@ function listInPatterns(patterns: Node): readonly GroupRead[] {
     .map((text) =>
       replaceTemplates(text, (code) => {
         const [output] = parseText(code, 'expression').statements;
+        // `wildcard` stands for any text. The branches of a condition are joined with commas, as in a pattern of hosts.
         const described = output?.type === 'output' ? describeHostPattern(output.value) : wildcard;
         // `db_{{ 'a' if x else 'b' }}` must not become `db_a,b`, since `db_` belongs to both branches.
         const hasTextAround = !/^\{\{[^{}]*\}\}$/.test(text);

@@ -5,6 +5,9 @@
  *     - debug: {msg: "{{ port }}"}    # this read of `port` is optional
  *       when: port is defined
  *
+ * Such a name is *tested* inside the task. The tested names are kept as `Nested`, a set that links to the set of the
+ * block around it, and undefined is the empty set.
+ *
  * Only a task has conditions without braces, so a key `when` in the value of a variable is plain text.
  */
 import { picksVariables } from '../jinja/open-reads.js';
@@ -26,9 +29,7 @@ import { isTemplate } from '../templates/convert-value.js';
 interface YamlReads {
   readonly reads: readonly NameRead[];
   /**
-   * Maps the offset of each task and entry of a role to the names that its `when`, and those of its blocks, have
-   * *tested*, as `port is defined` does. `Nested` is a set of names that links to the set around it, and undefined is
-   * the empty set.
+   * Maps the offset of each task, and of each entry in `roles`, to the names that are tested there.
    */
   readonly testedAt: ReadonlyMap<number, Nested | undefined>;
 }
@@ -110,13 +111,15 @@ function visitTask(collector: Collector, task: MapNode, outer: Nested | undefine
     else visitValue(collector, value, tested);
   }
   visitConditions(collector, nodeAt(task, 'loop_control', 'break_when'), tested);
+  // If `register` is a map, its values are expressions without braces.
   for (const { value } of entriesIn(nodeAt(task, 'register')))
     visitConditions(collector, value, tested);
 }
 
 /**
  * Collects the reads in some conditions, and returns what is tested once all of them hold. Each condition guards the
- * later ones, since Ansible stops at the first that is false.
+ * later ones, since Ansible stops at the first that is false. `line` is the whole string, such as `var=port`, if the
+ * condition is a part of one.
  */
 function visitConditions(
   { reads }: Pick<Collector, 'reads'>,
@@ -142,16 +145,17 @@ function visitConditions(
 
 /**
  * The pieces of Jinja in a condition. One with a template, such as `{{ a }} > b`, is read twice: as a template, which
- * finds `a`, and as an expression with the template masked, which finds `b`. `line` is the whole string, such as
- * `var=port`, if the condition is a part of one.
+ * finds `a`, and as an expression with the template masked, which finds `b`.
  */
 function splitCondition(condition: Node & { kind: 'string' }, line?: Node): readonly JinjaCode[] {
   const text = condition.value;
-  const value = textOf(line) ?? text;
-  const offset = value.lastIndexOf(text);
-  const code = offset < 0 ? { value: text, span: condition } : { value, span: line ?? condition };
+  const lineText = textOf(line) ?? text;
+  const offset = lineText.lastIndexOf(text);
+  // The place of a read is counted within the line, unless the line spells the condition differently.
+  const enclosing =
+    offset < 0 ? { value: text, span: condition } : { value: lineText, span: line ?? condition };
   const toCode = (form: JinjaCode['form'], part: string): JinjaCode => ({
-    ...code,
+    ...enclosing,
     form,
     part: { text: part, offset: Math.max(offset, 0) },
   });
@@ -162,13 +166,14 @@ function splitCondition(condition: Node & { kind: 'string' }, line?: Node): read
 
 /** Visits the arguments that are expressions: `var` of `debug`, and `that` of `assert`. */
 function visitCall(collector: Collector, task: MapNode, tested: Nested | undefined): void {
-  const given = findModule(task)?.value ?? nodeAt(task, 'action') ?? nodeAt(task, 'local_action');
+  const moduleValue =
+    findModule(task)?.value ?? nodeAt(task, 'action') ?? nodeAt(task, 'local_action');
   const { module, entries } = readCall(task);
   if (module !== 'debug' && module !== 'assert') return;
   const key = module === 'debug' ? 'var' : 'that';
-  const written = entries.find((entry) => entry.key === key)?.value;
-  const line = written && given?.kind === 'string' ? given : undefined;
-  const conditions = written ?? nodeAt(task, 'args', key);
+  const argument = entries.find((entry) => entry.key === key)?.value;
+  const line = argument && moduleValue?.kind === 'string' ? moduleValue : undefined;
+  const conditions = argument ?? nodeAt(task, 'args', key);
   const reads: NameRead[] = [];
   if (module === 'debug') {
     visitConditions({ reads }, conditions, tested, line);
@@ -180,15 +185,17 @@ function visitCall(collector: Collector, task: MapNode, tested: Nested | undefin
   // What is left is `assert`. Starting from no tested names gives just those that the assertion itself tests.
   const required = visitConditions({ reads }, conditions, undefined, line);
   for (const read of reads) collector.reads.push(asAsserted(read, required, tested));
-  const isComputed = (text = ''): boolean =>
+  // An assertion such as `vars[item] is defined` takes the names from its loop.
+  const computesNames = (text = ''): boolean =>
     holdsTemplate(text) || picksVariables.test(text) || text.includes('hostvars');
-  if (itemsOf(conditions).some((condition) => isComputed(textOf(condition))))
+  if (itemsOf(conditions).some((condition) => computesNames(textOf(condition))))
     pushAll(collector.reads, listLoopedNames(task));
 }
 
 /**
- * Marks a read in an assertion as asked for, if the assertion fails without the name. `x is undefined or x > 1` does
- * not fail. `required` has the names that the assertion tests, and `tested` those of the conditions around it.
+ * Marks a read in an assertion as *asked for*, which means that the author expects the value from whoever runs the
+ * play. That holds if the assertion fails without the name. `x is undefined or x > 1` does not fail. `required` has the
+ * names that the assertion tests, and `tested` those of the conditions around it.
  */
 function asAsserted(
   read: NameRead,

@@ -1,10 +1,12 @@
 /**
  * Evaluates the templates and conditions of plays and tasks before a run. A variable may be known, unknown, or one of
- * several options, and so may the result. A template that reads a variable with several options is evaluated once for
- * each.
+ * several *options* if only a run decides, and so may the result. If `stage` is `test` or `prod`, then
+ * `"{{ stage }}.yml"` is evaluated once for each, and has the options `test.yml` and `prod.yml`.
  *
  * The evaluator attaches *notes* to a result that rests on an assumption, such as "nothing sets this variable" or "the
- * hosts of this group keep their order". A `Tolerance` says with which notes a result still counts as known.
+ * hosts of this group keep their order". A `Tolerance` says with which notes a result still counts as known. More notes
+ * are tolerated with `takesVisible`, which assumes that the variables that we can see are all there are, and that no
+ * unknown `-e` is given.
  */
 import { memo } from '../../base/data/memo.js';
 import { nowhere } from '../../base/source/source.js';
@@ -42,6 +44,7 @@ import {
 } from './value.js';
 import { addInput } from '../templates/frames.js';
 
+/** The variables at one place, which `Lookups` reads by name, and the ways to evaluate with them. */
 export interface Variables extends Lookups {
   /** The value with the results of its templates. A result that has read a secret is unknown. */
   readonly evaluate: (node: Node) => Value;
@@ -60,18 +63,18 @@ export interface Variables extends Lookups {
 
 export interface TemplateRunner {
   readonly open: (lookups: Lookups) => Variables;
-  /** How often its evaluations have looked up a variable, also for the templates in its value. */
+  /** How often the runner has looked up a variable, including those that the values of other variables read. */
   readonly countReads: () => number;
 }
 
-/** One evaluation, with one option of each value. */
+/** One evaluation, with one option of each value. `Job` has the evaluator and its variables. */
 type Attempt = (job: Job) => Value;
 
 /** What a result may have read, and still count as known. */
 interface Tolerance {
   readonly acceptsNote: (note: ResultNote) => boolean;
   readonly acceptsPassword?: boolean;
-  /** True if the origin of the result lists its inputs. */
+  /** True to record in the result which values it was computed from. */
   readonly notesReads?: boolean;
 }
 
@@ -82,7 +85,7 @@ interface Tolerance {
 const forNames: Tolerance = { acceptsNote: ({ kind }) => kind === 'assumption' };
 
 /**
- * With `takesVisible` (see `createTemplateRunner`), a name may also rely on the written order of the hosts in a group.
+ * With `takesVisible`, a name may also rely on the written order of the hosts in a group.
  */
 const forVisibleNames: Tolerance = {
   acceptsNote: (note) => forNames.acceptsNote(note) || findUnorderedGroup(note) !== undefined,
@@ -109,29 +112,29 @@ function forVisibleCondition({ node }: Expression): Tolerance {
 }
 
 /**
- * `takesVisible` means that we take the variables that we can see to be all there are, and assume no unknown `-e`. A
- * condition on a variable that nothing sets is then decided.
+ * `readController` describes the installed Ansible, and `parsed` is a cache of parsed templates. With `takesVisible`, a
+ * condition on a variable that nothing sets is decided.
  */
 export function createTemplateRunner(
   readController?: () => Controller,
   parsed: ParsedTemplates = createParsed(),
   takesVisible = false,
 ): TemplateRunner {
-  const { run, countReads } = createLevels(readController, parsed);
+  const { run, countReads } = createNestedEvaluators(readController, parsed);
   const { parse } = createTemplateReader(parsed);
   const forValues = takesVisible ? forVisibleValues : forNames;
   const open = (lookups: Lookups): Variables => {
     const evaluate = (node: Node, tolerance: Tolerance, attempt: Attempt): Value => {
       if (node.kind === 'unknown') return unknownValue('result', node);
       return containsTemplate(node)
-        ? tryAll(run, lookups, { span: node, tolerance, attempt })
+        ? evaluateForEachOption(run, lookups, { span: node, tolerance, attempt })
         : knownValue(node);
     };
-    const test = (span: Node, expression: Expression): boolean | undefined => {
+    const testExpression = (span: Node, expression: Expression): boolean | undefined => {
       const tolerance = takesVisible ? forVisibleCondition(expression) : forConditions;
       const attempt: Attempt = (job) =>
         toValue(job, job.evaluator.evaluateExpression(job.scope, expression, span));
-      const result = nodeOf(tryAll(run, lookups, { span, tolerance, attempt }));
+      const result = nodeOf(evaluateForEachOption(run, lookups, { span, tolerance, attempt }));
       return result?.kind === 'bool' ? result.value : undefined;
     };
     return {
@@ -142,8 +145,8 @@ export function createTemplateRunner(
         ),
       compute: (node) => evaluate(node, forValues, computeParts),
       computeItems(plugin, span) {
-        // A filter that the evaluator lacks, as in `services | own_filter`, makes the items unknown in any case. Finding
-        // it first spares evaluating its operand, which may be large.
+        // A filter that the evaluator lacks, as in `services | own_filter`, makes the items unknown in any case.
+        // Finding it first spares evaluating its operand, which may be large.
         const lacking = span.kind === 'string' ? findLackingFilter(parse(span.value)) : undefined;
         if (lacking !== undefined) return unknownValue('unsupported', span, lacking);
         const question = {
@@ -152,14 +155,18 @@ export function createTemplateRunner(
           attempt: (job: Job) => computeItems(job, plugin),
         };
         // A loop does not see the variables that keywords such as `remote_user` give.
-        const ofLoop = { ...lookups, readFromKeyword: undefined };
-        const value = tryAll(run, ofLoop, question);
+        const loopLookups = { ...lookups, readFromKeyword: undefined };
+        const value = evaluateForEachOption(run, loopLookups, question);
         // The caller needs a single list. If there are several, the variables with options count as unknown instead.
-        return value.kind === 'several' ? run(openChoices(ofLoop, false), question) : value;
+        return value.kind === 'several' ? run(openChoices(loopLookups, false), question) : value;
       },
       decide: (condition, ignoresErrors) =>
         verdictOf(
-          decideCondition(condition, (expression) => test(condition, expression), ignoresErrors),
+          decideCondition(
+            condition,
+            (expression) => testExpression(condition, expression),
+            ignoresErrors,
+          ),
         ),
       overlay: (read) => open({ ...lookups, read: (name) => read(name) ?? lookups.read(name) }),
     };
@@ -175,7 +182,12 @@ interface Question {
 }
 
 /** Evaluates once for each combination of the options that the template reads. */
-function tryAll(run: Levels['run'], lookups: Lookups, question: Question): Value {
+function evaluateForEachOption(
+  run: NestedEvaluators['run'],
+  lookups: Lookups,
+  question: Question,
+): Value {
+  // `choices` holds the current option of each variable that was read, and `advance` moves to the next combination.
   const choices = openChoices(lookups);
   const results: Value[] = [];
   do {
@@ -206,7 +218,8 @@ function findCause(result: Evaluation, { span, tolerance }: Question): UnknownVa
   return isCertain ? undefined : unknownValue('unsupported', span);
 }
 
-interface Levels extends Pick<TemplateRunner, 'countReads'> {
+interface NestedEvaluators extends Pick<TemplateRunner, 'countReads'> {
+  /** Evaluates a question once, with the current options of `choices`. */
   readonly run: (choices: Choices, question: Question) => Value;
 }
 
@@ -214,10 +227,10 @@ interface Levels extends Pick<TemplateRunner, 'countReads'> {
  * Gives each level of nesting its own evaluator. That is needed because reading a variable may evaluate an earlier
  * task, and an evaluator cannot be entered twice.
  */
-function createLevels(
+function createNestedEvaluators(
   readController: (() => Controller) | undefined,
   parsed: ParsedTemplates,
-): Levels {
+): NestedEvaluators {
   // A stand-in without hosts or files. The variables come from the `lookups` of each run.
   const inventory: TemplateInventory = {
     get controller() {
@@ -240,7 +253,7 @@ function createLevels(
     });
     return evaluator;
   };
-  const levels = new Map<string, Evaluator>();
+  const evaluatorsByDepth = new Map<string, Evaluator>();
   let depth = 0;
   let reads = 0;
   return {
@@ -248,7 +261,9 @@ function createLevels(
     run(choices, question) {
       const { span, attempt, tolerance } = question;
       const notesReads = tolerance.notesReads === true;
-      const evaluator = memo(levels, `${depth++} ${notesReads}`, () => create(notesReads));
+      const evaluator = memo(evaluatorsByDepth, `${depth++} ${notesReads}`, () =>
+        create(notesReads),
+      );
       try {
         const findUnknown = (result: Evaluation): UnknownValue | undefined => {
           const unknown = findCause(result, question);

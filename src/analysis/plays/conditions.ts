@@ -1,9 +1,14 @@
 /**
- * Decides whether a step runs for a host, from the conditions that it inherits, its own `when` and tags, and the `meta`
- * tasks that can end a play. The answer is a list of *doubts*, the conditions that only a run decides. It is empty if the
- * step runs, and undefined if it does not.
+ * Decides whether a task runs for a host, from the conditions that it inherits, its own `when` and tags, and the `meta`
+ * tasks that can end a play. The answer is a list of *doubts*, the conditions that only a run decides:
  *
- * A *step* is a task at one place of a run. Its *scope* has the conditions and keywords that it inherits.
+ *     when: true                           []            it runs
+ *     when: false                          undefined     it does not run
+ *     when: ansible_memtotal_mb > 4000     [ownDoubt]    it may run
+ *
+ * A *step* is a task at one place in the run of a play. Its *scope* has the conditions and keywords that it inherits,
+ * outermost first. A condition with `enters` is the play or an include, which a host enters once. A condition with
+ * `when` comes from a block, an import or a role, and is checked again at each task.
  */
 import { isSelected } from './tags.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
@@ -18,8 +23,8 @@ import type { ByHost } from './by-host.js';
 import type { Gap } from '../playbooks/project-files.js';
 
 /**
- * Stands for any doubt about a single task, such as its own `when`. Unlike an inherited one, no later step can take it as
- * true.
+ * Stands for any doubt about a single task, such as its own `when`. A later step that inherits the same condition as an
+ * earlier one can take that condition as true, but never this one.
  */
 export const ownDoubt: Condition = { depth: -1 };
 
@@ -52,14 +57,14 @@ export function hasFlag(step: Step, key: string): boolean {
   return flagOf(findKeyword(step, key)) === true;
 }
 
-/** Whether a host gets into the play and the includes around a step. No `when` is checked again. */
+/** The doubts whether a host gets into the play and the includes around a step. No `when` is checked again. */
 export function findEntryDoubts({ scope }: Pick<Step, 'scope'>, host: string): Doubts {
   const { conditions } = scope;
   const doubts = new Set<Condition>();
   for (const { enters } of conditions) {
-    const more = enters ? enters(host) : noDoubts;
-    if (more === undefined) return undefined;
-    for (const doubt of more) doubts.add(doubt);
+    const doubtsOfEntry = enters ? enters(host) : noDoubts;
+    if (doubtsOfEntry === undefined) return undefined;
+    for (const doubt of doubtsOfEntry) doubts.add(doubt);
   }
   return doubts.size === 0 ? noDoubts : [...doubts];
 }
@@ -69,12 +74,17 @@ export function mayReach(step: Pick<Step, 'scope'>, host: string): boolean {
   return findEntryDoubts(step, host) !== undefined;
 }
 
-/** Whether every host of the play gets into a scope, whatever its variables are. The first condition is the play itself. */
+/**
+ * Whether every host of the play gets into a scope, whatever its variables are. The first condition is the play itself.
+ */
 export function isReachedByAll({ conditions }: Scope): boolean {
   return conditions.slice(1).every(({ isForAll }) => isForAll);
 }
 
-/** Records that a step needs a role or file that cannot be read. By default, this affects each host that gets there. */
+/**
+ * Records a *gap*: a role or file that a step needs, and that cannot be read. By default, this affects each host that
+ * gets there.
+ */
 export function noteGap(
   step: Step,
   gap: Gap | undefined,
@@ -88,39 +98,45 @@ export type Overlay = (name: string) => Value | undefined;
 
 /** Whether a step runs for a host. `overlay` has the variables of one iteration of its loop. */
 export function findDoubts(step: Step, host: string, overlay?: Overlay): Doubts {
-  const entry = isSelected(step) === 'no' ? undefined : findEntryDoubts(step, host);
-  const ended = entry && (step.hasEnded?.(host) ?? 'no');
-  if (entry === undefined || ended === 'yes') return undefined;
+  // `isSelected` says whether `--tags` and `--skip-tags` let the task run.
+  const entryDoubts = isSelected(step) === 'no' ? undefined : findEntryDoubts(step, host);
+  const ended = entryDoubts && (step.hasEnded?.(host) ?? 'no');
+  if (entryDoubts === undefined || ended === 'yes') return undefined;
   const { conditions } = step.scope;
   // If the play may have ended for the host, its first condition, which is the play itself, becomes a doubt.
-  const doubts = new Set([...entry, ...(ended === 'may' ? conditions.slice(0, 1) : [])]);
-  const open = (isTesting: boolean): Variables => {
+  const doubts = new Set([...entryDoubts, ...(ended === 'may' ? conditions.slice(0, 1) : [])]);
+  const openVariables = (isTesting: boolean): Variables => {
     const variables = variablesAt({ step, host, isTesting });
     return overlay ? variables.overlay(overlay) : variables;
   };
-  // The variables for the inherited `when`s. With `isTesting`, a lookup does not take these as true already.
-  let testing: Variables | undefined;
+  // The variables for the inherited `when`s. A lookup usually takes these conditions as true, and `isTesting` prevents
+  // that.
+  let variablesForInherited: Variables | undefined;
   for (const condition of conditions) {
     // With a command line, `isSelected` has judged the tags.
     const isJudgedByFlags = condition.reason === 'tags' && step.run.interpreter.flags !== undefined;
     // The conditions with `enters` are the play and the includes, which `findEntryDoubts` has judged.
     if (condition.enters !== undefined || isJudgedByFlags) continue;
-    const verdict = condition.when ? decideAll((testing ??= open(true)), condition.when) : 'may';
+    const verdict = condition.when
+      ? decideAll((variablesForInherited ??= openVariables(true)), condition.when)
+      : 'may';
     if (verdict === 'no') return undefined;
     if (verdict === 'may') doubts.add(condition);
   }
-  const verdict = decideOwn(step, () => open(false));
+  const verdict = decideOwn(step, () => openVariables(false));
   if (verdict === 'no') return undefined;
   if (verdict === 'may') doubts.add(ownDoubt);
   return doubts.size === 0 ? noDoubts : [...doubts];
 }
 
-/** Judges what the task itself says, apart from what it inherits. */
+/** Judges the task's own `when`, tags and `failed_when`, apart from what it inherits. */
 function decideOwn(step: Step, openVariables: () => Variables): Verdict {
   const { task, mayHaveLeftRole } = step;
   const when = itemsAt(task?.node, 'when');
-  // `isOptional` is `maySetNothing` plus a guess from the tags, which a command line makes needless.
+  // `maySetNothing` is true for a task that may fail, as with `failed_when`. `isOptional` is also true for a tag such
+  // as `never`, which `isSelected` judges better if a command line is known.
   const mayDoNothing = step.run.interpreter.flags ? maySetNothing : isOptional;
+  // `mayHaveLeftRole` is true after a `meta: end_role`.
   const isSure =
     !mayHaveLeftRole && !(task && mayDoNothing(task.node)) && isSelected(step) === 'yes';
   return lowest(
@@ -129,6 +145,7 @@ function decideOwn(step: Step, openVariables: () => Variables): Verdict {
   );
 }
 
+/** Whether all conditions hold. `lowest` takes the weaker verdict, in the order `no`, `may`, `yes`. */
 function decideAll(
   variables: Variables,
   conditions: readonly Node[],

@@ -1,6 +1,6 @@
 /**
- * Finds the variables that a host gets only if a run puts it into more groups. After this task, any host may get those of
- * `group_vars/Debian.yml`:
+ * Finds the variables that a host gets only if a run puts it into more groups. After this task, any host may get those
+ * of `group_vars/Debian.yml`:
  *
  *     - group_by: {key: "{{ ansible_os_family }}"}
  *
@@ -15,10 +15,11 @@ import { toJoined, type Join, type Joined, type Membership } from './joins.js';
 import type { Matcher } from './match-hosts.js';
 import type { ReadInventory } from '../../ansible/output/read-back.js';
 
+/** The variables of a host if all its uncertain joins happen. */
 export interface JoinableView {
   /** The layers of the host if it joins every group that it may. */
   readonly layers: readonly Layer[];
-  /** For each of these layers that it does not have anyway, the join that may bring it. */
+  /** Maps each layer that the host does not have anyway to the join that may bring it. */
   readonly joins: ReadonlyMap<Layer, Join>;
 }
 
@@ -33,7 +34,10 @@ interface InventoryGroups {
   readonly listGroups: (host: string) => readonly string[];
 }
 
-/** Undefined if no group that the host may join can change a value. */
+/**
+ * `folder` is that of the playbook, whose `group_vars` count too. Undefined if no group that the host may join can
+ * change a value.
+ */
 export function viewJoinable(
   inventory: InventoryGroups,
   folders: FolderViews,
@@ -41,16 +45,19 @@ export function viewJoinable(
   { name: host, joined, possible }: JoiningHost,
 ): JoinableView | undefined {
   if (possible.length === 0) return undefined;
+  // `fits` says whether the templated name in a join may give a group.
   const { fits } = inventory.matcher();
   const certainGroups = new Set(['all', ...inventory.listGroups(host), ...joined.groups]);
+  // The first join that names each group, as its own group or as a parent.
   const joinsByGroup = new Map(
     possible
       .toReversed()
       .flatMap((join) => [join.group, ...join.parents].map((group) => [group, join] as const)),
   );
-  const unnamed = possible.filter(({ group }) => group === undefined);
+  const joinsOfUnknownGroup = possible.filter(({ group }) => group === undefined);
   const findJoin = (group: string): Join | undefined =>
-    joinsByGroup.get(group) ?? unnamed.find((join) => fits(join, group));
+    joinsByGroup.get(group) ?? joinsOfUnknownGroup.find((join) => fits(join, group));
+  // `listEffective` gives the groups that can change a value: those of the inventory, and those with variables files.
   const newGroups = [...folders.listEffective(folder)].filter(
     (group) => !certainGroups.has(group) && findJoin(group),
   );
@@ -62,63 +69,73 @@ export function viewJoinable(
       return parents.length > 0 && certainGroups.has(group) ? [[group, join] as const] : [];
     }),
   );
-  // Any join that can change a value. It is named for the layers that have no join of their own, such as those of
-  // parents.
-  const firstJoin = newGroups[0] === undefined ? [...deepened.values()][0] : findJoin(newGroups[0]);
-  if (firstJoin === undefined) return undefined;
+  // Any join that can change a value. It stands as the reason for the layers that have no join of their own, such as
+  // those of parents.
+  const fallbackJoin =
+    newGroups[0] === undefined ? [...deepened.values()][0] : findJoin(newGroups[0]);
+  if (fallbackJoin === undefined) return undefined;
   const listLayers = (groups: Joined): readonly Layer[] =>
     folders.see(folder, host, groups).listLayers();
-  const certainNames = new Set(listLayers(joined).map(({ name }) => name));
+  const certainLayerNames = new Set(listLayers(joined).map(({ name }) => name));
   // A join whose group is not known may give its parents to each new group that fits it.
-  const guessed = unnamed.flatMap((join) =>
+  const guessedJoins = joinsOfUnknownGroup.flatMap((join) =>
     newGroups.flatMap((group) =>
       join.parents.length > 0 && !join.parents.includes(group) && fits(join, group)
         ? { ...join, group }
         : [],
     ),
   );
-  const links = [...joined.links, ...toJoined([...possible, ...guessed], []).links];
+  // A link makes one group the parent of another.
+  const links = [...joined.links, ...toJoined([...possible, ...guessedJoins], []).links];
   const layers = listLayers({ groups: [...joined.groups, ...newGroups], links });
   const deepenedWithChildren = reachableFrom<string | undefined>(
     deepened.keys(),
     (group = '') => inventory.read().groups.get(group)?.children,
   );
-  const added = layers.filter(
+  const uncertainLayers = layers.filter(
     ({ kind, name }) =>
-      kind.startsWith('group') && (!certainNames.has(name) || deepenedWithChildren.has(name)),
+      kind.startsWith('group') && (!certainLayerNames.has(name) || deepenedWithChildren.has(name)),
   );
   return {
     layers,
-    joins: new Map(added.map((layer) => [layer, findJoin(layer.name ?? '') ?? firstJoin])),
+    joins: new Map(
+      uncertainLayers.map((layer) => [layer, findJoin(layer.name ?? '') ?? fallbackJoin]),
+    ),
   };
 }
 
 /**
- * The layers that come only with a join, and would beat what the host has anyway for a variable. Without a name, all that
- * come with a join.
+ * The layers that come only with a join, and would beat what the host has anyway for a variable. Without `name`, these
+ * are all layers that come only with a join.
  */
 export function listJoinable(
   { layers, joins }: JoinableView,
   name: string | undefined,
 ): readonly Layer[] {
-  const top = layers.findLastIndex(
+  const lastCertainSetter = layers.findLastIndex(
     (layer) => name !== undefined && !joins.has(layer) && findEntry(layer.vars, name) !== undefined,
   );
-  return layers.slice(top + 1).filter((layer) => joins.has(layer));
+  return layers.slice(lastCertainSetter + 1).filter((layer) => joins.has(layer));
 }
 
 const maxOpenGroups = 4;
 
 /**
- * The groups of a host for each subset of its possible joins. Empty if there are none or too many, or if the name of a
- * group is not known.
+ * The groups of a host for each subset of its possible joins, so two joins give four results. Empty if there are none
+ * or too many, or if the name of a group is not known.
  */
 export function listJoinings({ joined, possible }: Membership): readonly Joined[] {
-  const open = new Map(possible.map((join) => [join.group, join]));
-  for (const group of joined.groups) open.delete(group);
-  if (open.size === 0 || open.size > maxOpenGroups || open.has(undefined)) return [];
+  const joinByOpenGroup = new Map(possible.map((join) => [join.group, join]));
+  for (const group of joined.groups) joinByOpenGroup.delete(group);
+  if (
+    joinByOpenGroup.size === 0 ||
+    joinByOpenGroup.size > maxOpenGroups ||
+    joinByOpenGroup.has(undefined)
+  )
+    return [];
   let choices: (readonly Join[])[] = [[]];
-  for (const join of open.values()) choices = choices.flatMap((taken) => [taken, [...taken, join]]);
+  for (const join of joinByOpenGroup.values())
+    choices = choices.flatMap((taken) => [taken, [...taken, join]]);
   return choices.map((joins) => {
     const { groups, links } = toJoined(joins, joined.groups);
     return { groups, links: [...joined.links, ...links] };

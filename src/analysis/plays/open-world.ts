@@ -1,7 +1,9 @@
 /**
- * If the hosts of an inventory cannot be read, as with a cloud plugin, made-up hosts *stand in* for them, such as one for
- * each group that a play names. This file says what the interpreter may not take for granted about such a host, since the
- * unseen inventory may give it more variables and may nest its groups.
+ * Says what cannot be taken for granted about a host if the real inventory cannot be read, as with a cloud plugin. The
+ * plays are then followed for made-up hosts, the *stand-ins*, such as one member of `web` for `hosts: web`.
+ *
+ * The unseen inventory may give such a host more variables, and may nest its groups. If `group_vars/eu.yml` and
+ * `group_vars/web.yml` both set `port` for a stand-in, either value may win, since either group may be the deeper one.
  */
 import { findEntry } from '../../formats/yaml/node.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
@@ -15,10 +17,14 @@ import type { PatternTerms } from './match-hosts.js';
 import { listGroupsBelow } from './joins.js';
 import { lastOfEach } from '../../base/data/distinct.js';
 
+/** What takes the place of an inventory that cannot be read. */
 export interface OpenWorld {
   /** By their names. The hosts of the sources that were read are not among them. */
   readonly standIns: ReadonlyMap<string, StandInHost>;
-  /** The variables whose defaults decide conditions, such as `app_enabled: false`. The unseen inventory probably sets them. */
+  /**
+   * The variables whose defaults decide conditions, such as `app_enabled: false`. The unseen inventory probably sets
+   * them.
+   */
   readonly switches: ReadonlySet<string>;
 }
 
@@ -29,12 +35,15 @@ export function openWorld({ standIns, switches }: UnknownHosts): OpenWorld {
   };
 }
 
-/** The groups that make a host one of a play's: the first of the pattern, and those after `&`. */
+/**
+ * The groups that a host needs for a play to select it: the first of the pattern, and those after `&`. For
+ * `web:db:&eu`, these are `web` and `eu`.
+ */
 export function listImpliedGroups({ added, required }: PatternTerms): readonly string[] {
   return [...added.slice(0, 1), ...required].filter((term) => term !== 'all' && term !== '*');
 }
 
-/** False for facts, and for the other names that Ansible or Jinja gives. */
+/** Whether a variable is the user's own. False for facts, and for the other names that Ansible or Jinja gives. */
 export function isUsersName(name: string): boolean {
   return (
     !name.startsWith('ansible_') &&
@@ -45,13 +54,14 @@ export function isUsersName(name: string): boolean {
 
 /** Whether an unseen inventory is likely to set a name that nothing visible sets. */
 export function mayComeFromInventory(name: string): boolean {
+  // `isOwnName` is true for Ansible's own variables, such as `inventory_hostname`.
   return (isUsersName(name) && !isOwnName(name)) || /^ansible_(?:user|port|host)$/.test(name);
 }
 
 /**
- * The layers of a stand-in that would win a variable if their group were deeper, which only the unseen inventory knows. A
- * known parent of the winner is never deeper, and the variables of a host beat those of all groups. Undefined for a name
- * in `switches` that neither its groups nor the host itself set, since that may have any value.
+ * The layers (maps of variables) of a stand-in that would win the variable `name` if their group were deeper. Undefined
+ * if the variable may have any value: it is among the `switches`, and neither the host nor a group other than `all`
+ * sets it.
  */
 export function listRivalLayers(
   { switches }: OpenWorld,
@@ -59,13 +69,16 @@ export function listRivalLayers(
   { variables, listLayers }: SeenHost,
   name: string,
 ): readonly Layer[] | undefined {
-  const specific = (variables.get(name) === undefined ? [] : listLayers()).filter(
+  // The layers that set the variable, lowest first, without those of `all`.
+  const settingLayers = (variables.get(name) === undefined ? [] : listLayers()).filter(
     (layer) => layer.name !== 'all' && findEntry(layer.vars, name),
   );
-  if (specific.length === 0 && switches.has(name)) return undefined;
-  const winner = specific.at(-1);
+  if (settingLayers.length === 0 && switches.has(name)) return undefined;
+  const winner = settingLayers.at(-1);
+  // The variables of a host beat those of all groups, however these are nested.
   if (!winner?.kind.startsWith('group')) return [];
-  return lastOfEach(specific, (layer) => layer.name ?? '').filter(
+  // The winner's own group and its known parents cannot be deeper than the winner.
+  return lastOfEach(settingLayers, (layer) => layer.name ?? '').filter(
     (layer) => !listGroupsBelow(inventory, layer.name ?? '').includes(winner.name ?? ''),
   );
 }

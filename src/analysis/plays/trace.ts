@@ -1,14 +1,16 @@
 /**
- * The types of the interpreter, which goes through the plays of a playbook for all hosts at once without running them. It
- * leaves a list of *steps* for each play, about one for each task. A task that sets variables or groups also leaves a
- * *write*, which is evaluated only when a later step reads it. `README.md` in this folder has an example.
+ * The types of the interpreter, which goes through the plays of a playbook for all hosts at once without running them.
  *
- * Some words that the types below use:
- * - A *layer* is a map of variables with its kind, and a *stack* is a function that gives the layers of some files.
- * - A *join* is a group that `group_by` or `add_host` puts a host into.
- * - A *gap* is a note that a role or file could not be read.
- * - A *verdict* is `yes`, `no`, or `may` if only a run decides.
- * - `ByHost<T>` is a function from the name of a host to a result.
+ *     - hosts: web
+ *       tasks:
+ *         - set_fact: {port: 80}
+ *         - debug: {var: port}
+ *
+ * This play gives a `PlayRun` with four `Step`s: its start, the two tasks and its end. The `set_fact` also leaves a
+ * `Write` in the `State` of the playbook, which is evaluated only when `debug` reads `port`.
+ *
+ * Much depends on the host. `ByHost<T>` is a function from the name of a host to a result, and a `Verdict` is `yes`,
+ * `no`, or `may` if only a run decides.
  */
 import type { Node } from '../../formats/yaml/node.js';
 import type { RoleSearch } from '../playbooks/locations.js';
@@ -31,13 +33,15 @@ import type { PlayLayer, Stack, WrittenLayers } from './written-layers.js';
 export interface Interpreter {
   readonly project: Project;
   readonly hosts: Hosts;
+  /** Loads the maps and files of variables. A *layer* is such a map with its kind, such as `vars_files`. */
   readonly layers: WrittenLayers;
   readonly templates: TemplateRunner;
   /** Lets hosts that are alike share the results that depend on a host. */
   readonly sharing: Sharing;
   /**
-   * True to take the readable files of the project for the whole truth: neither a file that cannot be read nor an unknown
-   * `-e` then sets anything. Lists of tasks and of files on hosts need this, and answers about variables do not.
+   * True to take the readable files of the project for the whole truth: neither a file that cannot be read nor an
+   * unknown `-e` then sets anything. Lists of tasks and of files on hosts need this, and answers about variables do
+   * not.
    */
   readonly takesVisible: boolean;
   /** The installed Ansible, which counts only with `takesVisible`. Without it, any version may run the plays. */
@@ -65,9 +69,12 @@ export interface PlayRun {
   /** The path of the playbook that is run, and its place among the plays there. */
   readonly playbook: string;
   readonly index: number;
-  /** Set at its end: the first run of its play after the same plays, in any playbook (`repeated-runs.ts`). */
+  /**
+   * If several playbooks start with the same plays, the run of this play in the first of them (`repeated-runs.ts`). It
+   * is set when this run ends.
+   */
   original?: PlayRun;
-  /** What its playbook has written so far. */
+  /** The variables and groups that the tasks of its playbook have set so far. */
   readonly state: State;
   /** Whether its pattern has the host. */
   readonly appliesTo: ByHost<Verdict>;
@@ -75,7 +82,10 @@ export interface PlayRun {
   readonly candidates: Candidates;
   /** The names in its pattern. */
   readonly listTerms: () => PatternTerms;
-  /** The groups that a guest (see `stand-in-plays.ts`) counts as a member of in this play. Empty for other hosts. */
+  /**
+   * If the inventory cannot be read, a made-up host may visit a play whose groups it lacks (`stand-in-plays.ts`). This
+   * gives the groups that it then counts as a member of. Empty for other hosts.
+   */
   readonly listBorrowed: (host: string) => readonly string[];
   /** The hosts that it may apply to. */
   readonly listHosts: () => ReadonlySet<string>;
@@ -83,14 +93,18 @@ export interface PlayRun {
   readonly listInOrder: () => readonly string[];
   /** Like `listInOrder`, but empty if `serial` or the strategy may let another host run a task first. */
   readonly listFirstHosts: () => readonly string[];
-  /** The groups that a host has joined when the play starts. */
+  /** The groups that `group_by` and `add_host` have put a host into when the play starts. */
   readonly joinedBefore: ByHost<Membership>;
   /** The includes so far that make the defaults and `vars/` of more roles visible to all its tasks. */
   readonly exposures: Write<Exposure>[];
   /** Its `group_by` and `add_host` tasks so far. */
   readonly joins: JoinWrite[];
+  /** The roles and files that it needs, and that could not be read. */
   readonly gaps: GapWrite[];
-  /** For each include so far, a function that evaluates its name again, and adds a gap if it leads to other files. */
+  /**
+   * For each include so far, a function that evaluates its name again, and adds to `gaps` if the name now leads to
+   * other files.
+   */
   readonly rechecks: (() => void)[];
   /** The variables that its steps have looked up. */
   readonly namesRead: Set<string>;
@@ -112,6 +126,7 @@ export interface Step extends TaskScope, Pick<PlayRun, 'hasEnded' | 'mayHaveLeft
   readonly task: Task | undefined;
   /** For the start of a file of tasks, its path. */
   readonly path: string | undefined;
+  /** The step that leads here, such as an include or the start of a role. */
   readonly parent: Step | undefined;
   readonly run: PlayRun;
   readonly scope: Scope;
@@ -131,18 +146,23 @@ export interface Step extends TaskScope, Pick<PlayRun, 'hasEnded' | 'mayHaveLeft
 
 export type TaskStep = Step & { readonly task: Task };
 
+/** A file of tasks whose steps are listed only on demand. */
 interface Postponed {
   /** The file, and all that it includes. */
   readonly paths: readonly string[];
   readonly listSteps: () => readonly Step[];
 }
 
-/** What a step inherits from the play, and from the roles, includes and blocks around it. Lists start at the outermost. */
+/**
+ * What a step inherits from the play, and from the roles, includes and blocks around it. Lists start at the outermost.
+ */
 export interface Scope {
   readonly conditions: readonly Condition[];
   /** Set if only these hosts of the play can get here, because the others name other files or roles. */
   readonly hosts: ReadonlySet<string> | undefined;
-  /** The defaults, `vars/` and parameters that the tasks of its role see. */
+  /**
+   * The defaults, `vars/` and parameters that the tasks of its role see. A `Stack` gives the maps that set a variable.
+   */
   readonly role: () => Readonly<Record<keyof RoleSources | 'params', Stack>>;
   /** The `vars` that lose to `include_vars` and `set_fact`. */
   readonly vars: readonly VarsSource[];
@@ -150,6 +170,7 @@ export interface Scope {
   readonly params: readonly (VarsSource | ItemsByHost)[];
   /** The nodes whose keywords, such as `run_once`, it inherits. */
   readonly keywords: readonly Node[];
+  /** Where the roles that it names are looked for. */
   readonly search: RoleSearch;
   /** Set below an include whose name is not known: the files and roles that were entered as guesses so far. */
   readonly guessed: Set<string> | undefined;
@@ -168,17 +189,20 @@ export interface Condition {
   /** An inherited `when`, which is checked again at each task. */
   readonly when?: readonly Node[];
   /**
-   * For a play or an include, which are judged once: whether a host gets inside. A condition with neither this nor `when`
-   * only may hold.
+   * For a play or an include, which are judged once: whether a host gets inside. A condition with neither this nor
+   * `when` only may hold.
    */
   readonly enters?: ByHost<Doubts>;
   /** Set for every include: whether a host enters this file or role exactly once if the `when` of the include holds. */
   readonly isOnlyWay?: ByHost<boolean>;
-  /** True if it leads to a candidate of a name that is not known, and so is a doubt for every host. */
+  /**
+   * True if the name of an include is not known, and this leads to one of the files or roles that it may mean. It only
+   * may hold, for every host.
+   */
   readonly isGuess?: boolean;
   /** True if it leads to a file only because the name of an include may be any at all. */
   readonly isWild?: boolean;
-  /** Set for handlers. */
+  /** Set for handlers: the time at which they run. */
   readonly flush?: Flush;
   /** Set for the handlers of a role. */
   readonly load?: HandlerLoad | undefined;
@@ -210,21 +234,23 @@ export interface HandlerLoad {
 }
 
 /**
- * Whether something runs for a host: empty if it does, undefined if it does not, and otherwise the conditions that only a
- * run decides.
+ * Whether something runs for a host: empty if it does, undefined if it does not, and otherwise the conditions that only
+ * a run decides.
  */
 export type Doubts = readonly Condition[] | undefined;
 
 /**
- * The steps of a play, or of one iteration of an include, by their times. A step can see later writes of a stretch that is
- * not `linear`.
+ * A range of steps, given by their times: a play, or one iteration of an include. With `serial`, or a loop of unknown
+ * length, the range is not `linear`, and a step can see what later steps of the range have set.
  */
 export interface Stretch {
   readonly start: number;
   end: number;
   /** `unordered`: other hosts may be further on in it. `repeats`: the host itself may have run through it before. */
   order: 'linear' | 'unordered' | 'repeats';
-  /** False if its hosts may be at different tasks. `order` is reset to `linear` if no write matters, but this is not. */
+  /**
+   * False if its hosts may be at different tasks. `order` is reset to `linear` if no write matters, but this is not.
+   */
   isInStep: boolean;
   /** Set if `hostvars` was read before all writes of the stretch were known. */
   wasReadEarly?: true;
@@ -259,7 +285,7 @@ export interface Exposure extends RoleSources {
   readonly isRepeated?: boolean;
 }
 
-/** The write of `group_by` or `add_host`. */
+/** The write of `group_by` or `add_host`. A `Join` is one group that the task puts a host into. */
 export interface JoinWrite extends Write<Join> {
   /** The groups and hosts that it may create, as they are written. */
   readonly written: readonly Created[];

@@ -1,11 +1,16 @@
 /**
- * Builds the *write* of a task such as `set_fact`: what it changes for each host. The caller says what the task does for
- * the host that runs it, and this file decides who gets the result. That is the same host, or with `run_once` every host
- * of the play, or with `delegate_facts` the host of `delegate_to`.
+ * Decides which hosts get the result of a task such as `set_fact`:
  *
- * A write has `effects`, the changes for a host, each with its *doubts*: the conditions that only a run decides.
- * `ownDoubt` says only that a change may not happen. A write `isShared` if it reaches other hosts than the one that runs
- * it.
+ *     - set_fact: {port: 80}                                              # each host that runs it
+ *     - {set_fact: {port: 80}, run_once: true}                            # every host of the play
+ *     - {set_fact: {port: 80}, delegate_to: db1, delegate_facts: true}    # only `db1`
+ *
+ * The answer is a `Write`, whose `effects` give the changes for each host. A change has *doubts*, the conditions for it
+ * that only a run decides. `ownDoubt` names no condition, and says only that the change may not happen. A *step* is a
+ * task at one place in the run of a play.
+ *
+ * `sharing.share` caches a function of the host, so that hosts which are alike get one result. Such a function may look
+ * at its host only through `sharing.ask`, or through other shared functions.
  */
 import { nodeOf } from '../playbooks/value.js';
 import { noHost } from './hosts.js';
@@ -45,8 +50,8 @@ export function shareEffects<Change extends object>(
 }
 
 /**
- * `guesses` are the changes as they are written, without evaluation. Without `mayDelegate`, `delegate_facts` has no
- * effect, as for `register`.
+ * Builds the write of a task. `compute` says what the task does for a host that runs it, and `guesses` are the changes
+ * as they are written, without evaluation. Without `mayDelegate`, `delegate_facts` has no effect, as for `register`.
  */
 export function toWrite<Change extends object>(
   step: Step,
@@ -55,38 +60,55 @@ export function toWrite<Change extends object>(
   mayDelegate = true,
 ): Write<Change> {
   const effects = shareEffects(step, compute);
-  const { share, ask } = step.run.interpreter.sharing;
-  const target =
+  const delegateTo =
     mayDelegate && hasFlag(step, 'delegate_facts') ? findKeyword(step, 'delegate_to') : undefined;
+  if (delegateTo !== undefined)
+    return countWrite(toDelegatedWrite(step, effects, guesses, textOf(delegateTo)));
   const write = { step, effects, guesses: () => guesses, isShared: false };
-  if (target !== undefined) {
-    const name = textOf(target);
-    // If the name in `delegate_to` is not known, any host may be the target.
-    const isTarget = (host: string): boolean =>
-      name === undefined || isTemplated(name) || ask((asked) => asked === name, host);
-    const ofAllRunners = joinEffects(step, effects, () => listArriving(step));
-    return countWrite({
-      step,
-      effects: share((host) =>
-        isTarget(host) ? ofAllRunners().map(({ change }) => ({ change, doubts: [ownDoubt] })) : [],
-      ),
-      guesses: (host) => (isTarget(host) ? guesses : []),
-      isShared: true,
-    });
-  }
   if (!hasFlag(step, 'run_once')) return countWrite(write);
+  return countWrite({ ...write, effects: giveToWholePlay(step, effects), isShared: true });
+}
+
+/** For `delegate_facts`: the host that `delegate_to` names may get the changes of every host that runs the task. */
+function toDelegatedWrite<Change>(
+  step: Step,
+  effects: Effects<Change>,
+  guesses: readonly Change[],
+  targetName: string | undefined,
+): Write<Change> {
+  const { share, ask } = step.run.interpreter.sharing;
+  // If the name in `delegate_to` is not known, any host may be the target.
+  const isTarget = (host: string): boolean =>
+    targetName === undefined ||
+    isTemplated(targetName) ||
+    ask((asked) => asked === targetName, host);
+  const ofAllRunners = joinEffects(step, effects, () => listArriving(step));
+  return {
+    step,
+    effects: share((host) =>
+      isTarget(host) ? ofAllRunners().map(({ change }) => ({ change, doubts: [ownDoubt] })) : [],
+    ),
+    guesses: (host) => (isTarget(host) ? guesses : []),
+    isShared: true,
+  };
+}
+
+/** For `run_once`: every host of the play gets the changes of the host that runs the task. */
+function giveToWholePlay<Change>(step: Step, effects: Effects<Change>): Effects<Change> {
   const ofFirstHost = runOnce(step, effects);
-  const inPlay = share((host) => {
+  return step.run.interpreter.sharing.share((host) => {
     // The first condition is the play. It gives undefined for a host that is not in it.
     const doubts = step.scope.conditions[0]?.enters?.(host);
     return doubts
       ? ofFirstHost(host).map((effect) => ({ ...effect, doubts: [...doubts, ...effect.doubts] }))
       : [];
   });
-  return countWrite({ ...write, effects: inPlay, isShared: true });
 }
 
-/** Every new write must pass through here, so that `runStretch` can tell whether a part of a play has any. */
+/**
+ * Every new write must be counted here, so that `runStretch` can tell whether a play or an include has any. A write
+ * `isShared` if it reaches other hosts than the one that runs it.
+ */
 export function countWrite<T extends Write<unknown>>(write: T): T {
   const { counts } = write.step.run.state;
   counts.all++;
@@ -100,45 +122,49 @@ export function listArriving(step: Step): readonly string[] {
 }
 
 /**
- * For a task that runs for the first host that gets to it, and counts for all. If that host is not known,
- * a change is certain only if every host that may be the first would make it.
+ * The effects of a task that runs only for the first host that gets to it, and counts for all. If that host is not
+ * known, a change is certain only if every host that may be the first would make it.
  */
 export function runOnce<Change>(step: Step, effects: Effects<Change>): Effects<Change> {
   const { share, once } = step.run.interpreter.sharing;
-  const first = once(() => findFirstHosts(step));
-  const all = joinEffects(step, effects, () => first().hosts);
+  const firstHosts = once(() => findFirstHosts(step));
+  const listChanges = joinEffects(step, effects, () => firstHosts().hosts);
   return share((host) => {
-    // The doubts whether any host runs the task. If no host certainly gets there, some host does whenever this one does.
-    const ifRun = first().isCertain ? noDoubts : findEntryDoubts(step, host);
-    return all().map(({ change, isAgreed }) => ({
+    // The doubts whether any host runs the task. If no host certainly gets there, some host does whenever this one
+    // does.
+    const ifRun = firstHosts().isCertain ? noDoubts : findEntryDoubts(step, host);
+    return listChanges().map(({ change, isAgreed }) => ({
       change,
       doubts: isAgreed && ifRun !== undefined ? ifRun : [ownDoubt],
     }));
   });
 }
 
-/** The hosts that may be the first to get to a step. `isCertain` is true if at least one of them certainly gets there. */
+/**
+ * The hosts that may be the first to get to a step. `isCertain` is true if at least one of them certainly gets there.
+ */
 export function findFirstHosts(step: Step): { hosts: readonly string[]; isCertain: boolean } {
   const { run, scope, hasEnded } = step;
-  const arrives = (host: string): boolean =>
+  const certainlyArrives = (host: string): boolean =>
     toVerdict(findEntryDoubts(step, host)) === 'yes' && (hasEnded?.(host) ?? 'no') === 'no';
-  // A parameter with `sourceOf` is an item that differs between hosts. These include the file in turns, each with a first
-  // host.
+  // A parameter with `sourceOf` is the item of an include's loop that differs between hosts. Ansible then runs the
+  // included file once for each item, each time with another first host.
   const hasOwnItems = scope.params.some((param) => 'sourceOf' in param);
   const hosts: string[] = [];
-  // If the order of the hosts is known, the search ends at the first that certainly arrives. Otherwise any may be the
-  // first.
-  for (const host of hasOwnItems || followsUnevenFlush(step) ? [] : run.listFirstHosts()) {
+  // In some versions of Ansible, a host that skips a `flush_handlers` can overtake the others.
+  const mayAnyBeFirst = hasOwnItems || followsUnevenFlush(step);
+  // If the order of the hosts is known, the search ends at the first that certainly arrives.
+  for (const host of mayAnyBeFirst ? [] : run.listFirstHosts()) {
     if (mayReach(step, host)) hosts.push(host);
-    if (arrives(host)) return { hosts, isCertain: true };
+    if (certainlyArrives(host)) return { hosts, isCertain: true };
   }
-  const all = listArriving(step);
-  return { hosts: all, isCertain: all.some(arrives) };
+  const arriving = listArriving(step);
+  return { hosts: arriving, isCertain: arriving.some(certainlyArrives) };
 }
 
 /**
- * Returns a function that lists the changes of several hosts. A change `isAgreed` if each of them certainly makes it once
- * it has got to the step.
+ * Returns a function that lists the changes of several hosts. A change `isAgreed` if each of them certainly makes it
+ * once it has got to the step.
  */
 function joinEffects<Change>(
   step: Step,
@@ -148,17 +174,23 @@ function joinEffects<Change>(
   // The conditions with `enters` are the play and the includes, which hold once a host has got to the step.
   const isOfEntry = ({ enters }: Condition): boolean => enters !== undefined;
   return step.run.interpreter.sharing.once(() => {
-    const lists = new Set(listHosts().map(effects));
+    const effectLists = new Set(listHosts().map(effects));
     // For each change, the distinct lists of effects in which it is certain.
-    const agreeing = new Map<Change, Set<unknown>>();
-    for (const list of lists)
+    const certainIn = new Map<Change, Set<unknown>>();
+    for (const list of effectLists)
       for (const { change, doubts } of list) {
-        const agreed = memo(agreeing, change, () => new Set());
-        if (doubts.every(isOfEntry)) agreed.add(list);
-        // A repeated change moves to the end, since the last one wins.
-        if (lists.size === 1 && agreeing.delete(change)) agreeing.set(change, agreed);
+        const listsOfChange = memo(certainIn, change, () => new Set());
+        if (doubts.every(isOfEntry)) listsOfChange.add(list);
+        // If all hosts make the same changes, a repeated change moves to the end, since the last one wins.
+        if (effectLists.size === 1) {
+          certainIn.delete(change);
+          certainIn.set(change, listsOfChange);
+        }
       }
-    return [...agreeing].map(([change, { size }]) => ({ change, isAgreed: size === lists.size }));
+    return [...certainIn].map(([change, { size }]) => ({
+      change,
+      isAgreed: size === effectLists.size,
+    }));
   });
 }
 
@@ -171,13 +203,14 @@ export function isOutOfStep(step: Step): boolean {
 
 /**
  * The number of hosts that `serial` runs together. It is Infinity for a single batch, and undefined if it is not known.
- * `serial` is evaluated only with `takesVisible`.
+ * `serial` is evaluated only with `takesVisible`, which assumes that no unseen file or `-e` sets a variable.
  */
 export function findBatchSize(step: Step): number | undefined {
   const { run, play } = step;
   const written = nodeAt(play.node, 'serial');
   if (written === undefined) return Infinity;
   if (!run.interpreter.takesVisible) return undefined;
+  // `keep` caches the answer for this run of the play. Ansible evaluates `serial` without a host.
   return run.interpreter.keep(run, findBatchSize, () => {
     const text =
       textOf(nodeOf(variablesAt({ step: run.steps[0] ?? step, host: noHost }).evaluate(written))) ??

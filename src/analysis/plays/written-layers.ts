@@ -1,9 +1,11 @@
 /**
- * Turns the maps and files of variables that plays name into *layers*: maps with a kind, such as `vars_files`, from which
- * the value of a variable is chosen by precedence. A question about some variables parses only the files that have their
- * names. Equal sources give the same layer.
+ * Loads the variables that are written in plays and roles, and parses only the files that a question needs:
  *
- * A *source* is such a map or file with its kind. A *gap* is a note that a file could not be read.
+ *     vars: {port: 80}
+ *     vars_files: [db.yml, web.yml]    # a question about `db_user` parses only the files that have this word
+ *
+ * Each such map or file is a *source*. Loading it gives a *layer*: its map of variables with a kind, such as
+ * `vars_files`, that decides its precedence. Equal sources give the same layer.
  */
 import { itemAt } from '../../base/data/arrays.js';
 import { memo, once, oncePerObject, oncePerKey } from '../../base/data/memo.js';
@@ -19,7 +21,10 @@ import { unknownValue } from '../playbooks/value.js';
 import { mentions } from '../playbooks/word-search.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 
-/** A layer with a `condition` only may apply. One with a `gap` has no variables, and may set any. */
+/**
+ * A layer with a `condition` only may apply. A layer with a `gap` stands for a file that could not be read: it has no
+ * variables, and may set any. `result` is set if its values are not known.
+ */
 export interface PlayLayer extends Layer, Pick<VarsSource, 'condition' | 'gap' | 'result'> {
   /** True if it certainly replaces lower values, although its `result` is not known. */
   readonly hidesLower?: boolean;
@@ -40,14 +45,14 @@ export const allNames = undefined;
 export const mayApply = '';
 
 /**
- * A list of sources that can be asked about variables. It gives the layers that set one of them or cannot be read, lowest
- * first.
+ * A list of sources that can be asked about variables. It gives the layers that set one of them or cannot be read,
+ * lowest first.
  */
 export interface Stack {
   (names: Names): readonly PlayLayer[];
   /**
-   * Set if a run chooses one of many large files. If the files that have the variable are too large to parse, it gives a
-   * layer with an unknown value, which the caller takes in place of asking the stack.
+   * Set if a run chooses one of many large files. If the files that have the variable are too large to parse, it gives
+   * a layer with an unknown value, which the caller takes in place of asking the stack.
    */
   readonly giveUp?: (name: string) => PlayLayer | undefined;
   /** Set with `giveUp`: these files. */
@@ -64,12 +69,16 @@ export interface WrittenLayers {
   readonly stackCandidates: (kind: VarsSource['kind'], paths: readonly string[]) => Stack;
 }
 
-/** With `installed`, a source that depends on the version of Ansible either applies or does not. */
+/**
+ * `installed` is the range of versions that the installed Ansible is in. With it, a source that applies only in some
+ * versions certainly applies, or certainly does not.
+ */
 export function openWrittenLayers(
   files: ProjectFiles,
   combines: WrittenLayers['combines'],
   installed?: Versions,
 ): WrittenLayers {
+  // The layers by the file or map of their source, and then by its kind, role and condition.
   const loaded = new Map<unknown, Map<string, readonly PlayLayer[]>>();
   const toLayers = (source: VarsSource): readonly PlayLayer[] => {
     const { kind, role: name, condition, result } = source;
@@ -92,22 +101,23 @@ export function openWrittenLayers(
     sources.flatMap((source) => loadOne(source, names));
   const stack: WrittenLayers['stack'] = (sources) => openStack(files, sources, load);
   const stackCandidates: WrittenLayers['stackCandidates'] = (kind, paths) => {
-    const whole = stack(paths.map((from) => ({ kind, from })));
-    const texts = paths.flatMap((path) => files.readIf(path) ?? []);
-    if (!isCostly(texts)) return whole;
-    const span = startOf({ ...itemAt(texts, 0), text: '' });
-    const layer = {
+    const ofAllFiles = stack(paths.map((from) => ({ kind, from })));
+    const candidates = paths.flatMap((path) => files.readIf(path) ?? []);
+    if (!isCostly(candidates)) return ofAllFiles;
+    const span = startOf({ ...itemAt(candidates, 0), text: '' });
+    // The layer that says: the value is unknown, because finding it would exceed our limit.
+    const unknownLayer = {
       ...plainLayer(kind, mapAt(span, [])),
       result: unknownValue('limit', span),
       condition: mayApply,
     };
     const giveUp = oncePerKey((name) => {
-      const having = texts.filter(
+      const filesWithName = candidates.filter(
         (source) => listTopKeys(source)?.has(name) ?? source.text.includes(name),
       );
-      return isCostly(having) ? layer : undefined;
+      return isCostly(filesWithName) ? unknownLayer : undefined;
     });
-    return Object.assign(whole, { paths, giveUp });
+    return Object.assign(ofAllFiles, { paths, giveUp });
   };
   return { combines, load, stack, stackCandidates };
 }
@@ -153,36 +163,41 @@ export function setsAny(vars: MapNode, names: Names): boolean {
 function mayHave(files: ProjectFiles, { from, gap }: VarsSource, names: Names): boolean {
   if (gap !== undefined) return true;
   if (typeof from !== 'string') return setsAny(from, names);
-  const source = files.readIf(from, (text) => text.length > minOutlined);
-  const keys = source && names && listTopKeys(source);
+  const longFile = files.readIf(from, (text) => text.length > minLengthForKeyScan);
+  const keys = longFile && names && listTopKeys(longFile);
   if (keys !== undefined && !names?.some((name) => keys.has(name))) return false;
   const parsed = files.parseIf(from, mentions(names));
   return (parsed.root ?? parsed.gap) !== undefined;
 }
 
-/** From this length on, the top-level keys of a file are read from its text, so that a word deep inside causes no parse. */
-const minOutlined = 10_000;
+/**
+ * From this length on, the top-level keys of a file are read from its text, so that a word deep inside causes no parse.
+ */
+const minLengthForKeyScan = 10_000;
 
 /**
  * The top-level keys of a file, without parsing it. Undefined unless it is a map in block style whose keys are plain
  * words.
  */
 const listTopKeys = oncePerObject(({ text }: Source): ReadonlySet<string> | undefined => {
+  // The first character that is no comment and no `---`, with its indentation.
   const startOfContent = /^(?!---)[^\S\n]*[^\s#]/m.exec(text)?.[0] ?? '';
   // A line that is neither indented, a comment, an item, a plain key nor empty.
   const hasOtherLine = /^(?![\s#-]|\w+ *:|$)/m.test(text);
   return /^\w/.test(startOfContent) && !hasOtherLine ? new Set(text.match(/^\w+/gm)) : undefined;
 });
 
+/** The maps of a source. If it cannot be read or holds something else, the result is one empty map with a `gap`. */
 function readMaps(
   files: ProjectFiles,
-  { from, gap: given }: VarsSource,
+  { from, gap: knownGap }: VarsSource,
 ): { readonly maps: readonly MapNode[]; readonly gap?: Gap | undefined } {
-  const parsed = typeof from === 'string' && given === undefined ? files.parseIf(from) : undefined;
+  const parsed =
+    typeof from === 'string' && knownGap === undefined ? files.parseIf(from) : undefined;
   const root = typeof from === 'string' ? parsed?.root : from;
   const isNoMap = root !== undefined && itemsOf(root).some(({ kind }) => kind !== 'map');
   const gap =
-    given ??
+    knownGap ??
     parsed?.gap ??
     (isNoMap ? noteWrongKind(files, root, 'a map of variables') : undefined);
   if (gap === undefined) return { maps: mapsOf(root) };
@@ -204,6 +219,7 @@ function openStack(
     }),
   );
   const find = (names: Names): readonly PlayLayer[] => {
+    // The index has only plain words, so it cannot answer for other names, nor for all variables.
     if (names?.every((name) => /^\w+$/.test(name)) !== true) return load(sources, names);
     const words = listWordsOfSources();
     const mayHaveName = (index: number): boolean =>
@@ -222,11 +238,14 @@ export function keyOfNames(names: Names): Names | string {
   return names?.length === 1 ? names[0] : names;
 }
 
-/** Words among which are the names of all variables of a file. Undefined if its text may lack them, as if it is encrypted. */
+/**
+ * A set of words that includes the names of all variables of a file. Undefined if the text may not spell the names out,
+ * as in an encrypted file.
+ */
 const listWords = oncePerObject((source: Source): ReadonlySet<string> | undefined => {
   const { text } = source;
   // `mentions([])` is true for a text with escapes in a key, which may spell any name.
   if (isVaultText(text) || mentions([])?.(text) === true) return undefined;
-  const keys = text.length > minOutlined ? listTopKeys(source) : undefined;
+  const keys = text.length > minLengthForKeyScan ? listTopKeys(source) : undefined;
   return keys ?? new Set(text.match(/\w+/g));
 });

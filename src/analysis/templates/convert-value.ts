@@ -1,7 +1,14 @@
 /**
  * Converts the YAML nodes of a variable into a value for the Jinja engine. Templates and secrets in it become
- * *placeholders*, which are resolved only when an expression reads them. So `db.host` depends neither on `db.password`
- * nor on `db.url`.
+ * *placeholders*, which are resolved only when an expression reads them:
+ *
+ *     db:
+ *       host: db1                 # a plain text, which can be read without the other two
+ *       url: "{{ base }}/app"     # a placeholder that evaluates the template
+ *       password: !vault …        # a placeholder that decrypts
+ *
+ * In the engine's types, a `Raw` may be a placeholder, and a `Value` is resolved. The file also has the small tests and
+ * constructors for templates, placeholders and unknown values that other files share.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { memo, oncePerObject } from '../../base/data/memo.js';
@@ -42,7 +49,7 @@ export interface ReadListeners {
   readonly mark: (flag: SecrecyFlag) => void;
   readonly decrypt: (ciphertext: string) => Value;
   readonly isPasswordName: (path: Path) => boolean;
-  /** Called whenever an expression reads a value that a task has computed. */
+  /** Called whenever an expression reads a value that a task has computed. `origin` says what it was made from. */
   readonly noteOrigin: (origin: Origin) => void;
   /** Called whenever an expression reads a value that is a secret, or neither a list nor a map. */
   readonly noteRead?: ((node: Node, path: Path) => void) | undefined;
@@ -58,8 +65,8 @@ export interface Templates {
 
 export type Converter = (node: Node, path: Path, templates: Templates) => Raw;
 
-/** `shown` is a copy of `node` with its unencrypted secrets hidden. It is `node` itself if that has none. */
-type PartConverter = (node: Node, shown: Node, path: Path, templates: Templates) => Raw;
+/** `masked` is a copy of `node` with its unencrypted secrets hidden. It is `node` itself if that has none. */
+type PartConverter = (node: Node, masked: Node, path: Path, templates: Templates) => Raw;
 
 export function isTemplate(node: Node): node is StringNode {
   return node.kind === 'string' && holdsTemplate(node.value);
@@ -93,6 +100,7 @@ export function listTemplates(node: Node, path: Path): readonly FoundTemplate[] 
   return entriesOf(node).flatMap(({ key, value }) => visit(value, key));
 }
 
+/** The engine's value for something that cannot be known before a run. The `obstacle` says why. */
 export function unknownBecause(obstacle: Obstacle): Unknown {
   return { kind: 'unknown', reason: obstacle.message, from: obstacle };
 }
@@ -108,7 +116,7 @@ export function unknownFor(kind: Obstacle['kind'], message: string): Unknown {
 
 /**
  * A placeholder: a value that is computed each time an expression reads it. `text` is the template that it stands for,
- * or empty if a task could not evaluate that text itself.
+ * or empty if a task could not evaluate that text itself, as for a secret or a template of another host.
  */
 export function deferred(
   resolve: () => Value,
@@ -124,25 +132,28 @@ export const computedNodes = /* @__PURE__ */ new WeakMap<object, Node>();
 /** Returns a function that says whether the last key of a path is a name for a password. It tests each key once. */
 export function createPasswordTest(): (path: Path) => boolean {
   const answers = new Map<unknown, boolean>();
+  // The test needs a value too. A number stands for any, so that only the key decides.
   const test = (key: unknown): boolean => isPlainSecret(String(key), { kind: 'int' });
   return (path) => memo(answers, path[path.length - 1], test);
 }
 
 /**
- * Returns the function that converts a value. It walks the value and its `shown` copy side by side, and so learns which
- * parts are secrets. Lists and maps without templates are converted once for all hosts.
+ * Returns the function that converts a value. It walks the value and a copy with masked secrets side by side, and so
+ * learns which parts are secrets. Lists and maps without templates are converted once for all hosts.
  */
 export function createConverter(listeners: ReadListeners): Converter {
   const { decrypt, isPasswordName, noteRead } = listeners;
   const byNode = new WeakMap<Node, Raw>();
   const byPath = oncePerObject((_node: Node) => new Map<string, Raw>());
-  const convertByKind: PartConverter = (node, shown, path, templates) => {
+  // Converts one node, and calls `convert` for its parts.
+  const convertByKind: PartConverter = (node, masked, path, templates) => {
+    // `pythonType` is set for a value that has no type of JSON, such as a date.
     if (node.kind !== 'unset' && node.pythonType !== undefined)
       return convertPythonValue(node, node.pythonType);
     const convertPart = (part: Node, index: number, key: string | number): Raw =>
       convert(
         part,
-        shown === node ? part : (partAt(shown, index) ?? part),
+        masked === node ? part : (partAt(masked, index) ?? part),
         [...path, key],
         templates,
       );
@@ -158,7 +169,8 @@ export function createConverter(listeners: ReadListeners): Converter {
       case 'vault':
         return deferred(() => decrypt(node.value));
       case 'unknown':
-        // Without an obstacle, the value is one that another inventory has yet to export. Its text loses its brackets.
+        // Without an obstacle, the value is one that another inventory has yet to export. `unknownText` describes it
+        // between brackets, which are cut off.
         return node.obstacle === undefined
           ? unknownFor('upstream', unknownText(node).slice(1, -1))
           : unknownFor('input', node.obstacle);
@@ -170,15 +182,16 @@ export function createConverter(listeners: ReadListeners): Converter {
         return rawOfNode(node);
     }
   };
-  const convert: PartConverter = (node, shown, path, templates) => {
+  // Adds the listeners and the cache to `convertByKind`.
+  const convert: PartConverter = (node, masked, path, templates) => {
     const compute = (): Raw =>
       watchReads(
         listeners,
-        convertByKind(node, shown, path, templates),
+        convertByKind(node, masked, path, templates),
         { node, path },
-        findSecrecyFlag(node, shown, path, isPasswordName),
+        findSecrecyFlag(node, masked, path, isPasswordName),
       );
-    const isComputedByTask = originOfResult(node) !== undefined && shown === node;
+    const isComputedByTask = originOfResult(node) !== undefined && masked === node;
     const isConstantContainer = isListOrMap(node) && !containsTemplate(node);
     // A scalar is converted each time, because the key under which it is read decides whether it is a secret.
     if (!isComputedByTask && !isConstantContainer) return compute();
@@ -205,7 +218,7 @@ function watchReads(
   const note = flag || isPlainScalar ? noteRead : undefined;
   if (flag === undefined && note === undefined && origin === undefined) return raw;
   const read = (): Value => {
-    // The inputs of an origin take the place of the value itself.
+    // If the origin lists what the value was computed from, those inputs are noted instead of the value itself.
     if (origin?.inputs === undefined) note?.(node, path);
     if (origin !== undefined) noteOrigin(origin);
     if (flag !== undefined) mark(flag);
@@ -233,17 +246,17 @@ export function isKind<Kind extends RawObject['kind']>(
 }
 
 /**
- * What reading a value sets: `isSecret` if it is marked as sensitive, `hasPassword` for an unencrypted secret under the
- * name of a password, and `readsHidden` for any other unencrypted secret.
+ * The flag that an evaluation gets when it reads a value: `isSecret` if it is marked as sensitive, `hasPassword` for an
+ * unencrypted secret under the name of a password, and `readsHidden` for any other unencrypted secret.
  */
 function findSecrecyFlag(
   node: Node,
-  shown: Node,
+  masked: Node,
   path: Path,
   isPasswordName: ReadListeners['isPasswordName'],
 ): SecrecyFlag | undefined {
   if (isSensitive(node)) return node.kind === 'unknown' ? undefined : 'isSecret';
-  if (shown === node || isListOrMap(node)) return undefined;
+  if (masked === node || isListOrMap(node)) return undefined;
   const isPassword = isPasswordName(path) && isPlainSecret(String(path.at(-1)), node);
   return isPassword ? 'hasPassword' : 'readsHidden';
 }

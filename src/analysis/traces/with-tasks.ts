@@ -1,7 +1,10 @@
 /**
- * Lets a command evaluate the templates of its hosts as a task would. A `Task` has an evaluator and the variables of one
- * host: those of the inventory, or with `--playbook` those in one play. The other hosts, their files, the playbooks and
- * the vault passwords are read only if a template needs them.
+ * Lets a command evaluate the templates of its hosts as a task of Ansible would. For `url: "http://{{ name }}"`, a
+ * command calls `withTasks`, gets the `Task` of a host, and passes it to `evaluateInEach`.
+ *
+ * A `Task` has an evaluator and the variables of one host: those of the inventory, or with `--playbook` those at one
+ * *step* of a play, which is a task or the start of the play, of a role or of a file. The other hosts, their files, the
+ * playbooks and the vault passwords are read only if a template needs them.
  */
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import { createFileInterpreter } from '../../formats/jinja/template-files.js';
@@ -32,17 +35,20 @@ import type { Path } from '../templates/convert-value.js';
 
 /** Where a template is evaluated: on one host, at a step of a play or before any play. */
 export interface Task {
-  /** Undefined if the task has only the values of the inventory. */
+  /** The step of the play. Undefined if the task has only the values of the inventory. */
   readonly play: Step | undefined;
   readonly evaluator: Evaluator;
   readonly scope: TemplateScope;
 }
 
-/** Gives at least one task. A host to which no play applies has the values of the inventory. */
+/**
+ * Gives a task for each play of `--playbook` that may apply to the host, or else one task with the values of the
+ * inventory.
+ */
 type ListTasks = (host: ResolvedHost) => readonly Task[];
 
 export interface TaskOpener {
-  /** Before any play. The host needs its variables files. */
+  /** Before any play. The variables files of the host must have been read. */
   readonly inInventory: (host: ResolvedHost) => Task;
   /** The start of a play, which stands for all its tasks outside roles. */
   readonly atStart: (start: Step, host: ResolvedHost) => Task;
@@ -51,9 +57,11 @@ export interface TaskOpener {
 }
 
 interface TaskOptions extends Pick<EvaluatorOptions, 'reveals'> {
-  /** True if `attempt` opens its tasks at given steps or in the inventory, so that `listTasks` need not look at plays. */
+  /**
+   * True if `attempt` opens its tasks at given steps or in the inventory, so that `listTasks` need not look at plays.
+   */
   readonly skipsPlays?: boolean;
-  /** True to leave out the notes on what plays may do to the values of the inventory. */
+  /** True to leave out the notes, which tell the user that a play may change a value of the inventory. */
   readonly skipsNotes?: boolean;
   /** True if `attempt` reads so few variables that the other files of the plays are not worth parsing. */
   readonly readsFew?: boolean;
@@ -61,8 +69,8 @@ interface TaskOptions extends Pick<EvaluatorOptions, 'reveals'> {
 
 /**
  * Calls `attempt` with the tasks, and again whenever something that it needs has been decrypted: a `!vault` value
- * (`withVault`), a file of a play (`withDecrypted`), or a variables file of another host (`complete`). The hosts of
- * `subject` need their variables files.
+ * (`withVault`), a file of a play (`withDecrypted`), or a variables file of another host (`complete`). `subject` has
+ * the hosts in question, whose variables files must have been read.
  */
 export async function withTasks<T>(
   subject: Subject,
@@ -72,29 +80,31 @@ export async function withTasks<T>(
   const { inventory, shown, play: request } = subject;
   const { playbooks, openKeyring } = request;
   const { reveals, readsFew = false } = options;
-  const isNamed = playbooks.length > 0 && options.skipsPlays !== true;
+  const usesPlays = playbooks.length > 0 && options.skipsPlays !== true;
   const namedPlays = once(() => openPlaysOf(subject));
-  const none = (): [] => [];
+  const noNotes = (): [] => [];
   const notes = {
     ...createPlayNotes(namedPlays, shown),
-    ...(options.skipsNotes && { inAnyPlay: none, inHostvars: none }),
+    ...(options.skipsNotes && { inAnyPlay: noNotes, inHostvars: noNotes }),
   };
 
-  const others = createOtherHosts(inventory, request);
-  const run = (): Promise<T> =>
+  const otherHosts = createOtherHosts(inventory, request);
+  const runAttempt = (): Promise<T> =>
     withVault(openKeyring, (decrypt) => {
       const interpreter = createFileInterpreter();
       const evaluators = new Map<string | undefined, Evaluator>();
-      const hostvars = new Map<Step, OtherVariables>();
+      const hostvarsByStep = new Map<Step, OtherVariables>();
       // The tasks of one playbook folder share an evaluator, and those of one step share their `hostvars`.
       const open = (play: Step | undefined, host: ResolvedHost, variables: HostVariables): Task => {
         const evaluator = memo(evaluators, play?.play.folder.path, (folder) => {
-          const whole = toTemplateInventory(others.describe(folder), notes.inHostvars);
-          return createEvaluator(whole, { decrypt, interpreter, reveals });
+          const wholeInventory = toTemplateInventory(otherHosts.describe(folder), notes.inHostvars);
+          return createEvaluator(wholeInventory, { decrypt, interpreter, reveals });
         });
-        const atStep = play && memo(hostvars, play, () => withWrites(evaluator.inventory, play));
-        const visible = atStep
-          ? { ...variables, members: atStep.members, openOthers: () => atStep }
+        // In a play, `hostvars` and `groups` also show what earlier tasks have set.
+        const hostvars =
+          play && memo(hostvarsByStep, play, () => withWrites(evaluator.inventory, play));
+        const visible = hostvars
+          ? { ...variables, members: hostvars.members, openOthers: () => hostvars }
           : variables;
         return { play, evaluator, scope: evaluator.openScope(host.host.name, visible) };
       };
@@ -111,18 +121,18 @@ export async function withTasks<T>(
         atStep: (step, host) => open(step, host, variablesAtStep(step, host)),
       };
       const listTasks: ListTasks = (host) => {
-        const starts = isNamed ? namedPlays().listStarts(host.host.name) : [];
+        const starts = usesPlays ? namedPlays().listStarts(host.host.name) : [];
         return starts.length === 0
           ? [opener.inInventory(host)]
           : starts.map((start) => opener.atStart(start, host));
       };
       return attempt(listTasks, opener);
     });
-  const runDecrypted = (): Promise<T> =>
-    isNamed ? namedPlays().withDecrypted(openKeyring, run) : run();
+  const runWithPlayFiles = (): Promise<T> =>
+    usesPlays ? namedPlays().withDecrypted(openKeyring, runAttempt) : runAttempt();
   // If a template has met variables files of other hosts that can still be read, it is evaluated again.
-  const result = await runDecrypted();
-  return (await others.complete()) ? await runDecrypted() : result;
+  const result = await runWithPlayFiles();
+  return (await otherHosts.complete()) ? await runWithPlayFiles() : result;
 }
 
 /** Evaluates the value at a path in each task that has its variable, or in the first task if none has. */
@@ -131,11 +141,12 @@ export function evaluateInEach(
   value: { readonly node: Node; readonly path: Path },
   hidesPasswords = false,
 ): readonly { readonly task: Task; readonly result: EvaluatedValue }[] {
+  // A variable may also be known under its safe name, which has only the characters that Ansible allows.
   const name = String(value.path[0] ?? '');
-  const having = tasks.filter(
+  const tasksWithVariable = tasks.filter(
     ({ scope }) => (scope.variables.get(name) ?? scope.variables.get(safeName(name))) !== undefined,
   );
-  return (having.length > 0 ? having : tasks.slice(0, 1)).map((task) => ({
+  return (tasksWithVariable.length > 0 ? tasksWithVariable : tasks.slice(0, 1)).map((task) => ({
     task,
     result: evaluateValue(
       hidesPasswords ? hidingResults(task.evaluator) : task.evaluator,
@@ -149,7 +160,10 @@ export function evaluateInEach(
 interface OtherHosts {
   /** `folder` is that of a named playbook. */
   readonly describe: (folder: string | undefined) => WholeInventory;
-  /** Gets the values in the variables files that were met but not read. False if there are none to try. */
+  /**
+   * Tries to read the variables files that a template has met, but that were encrypted or unreadable. Returns false if
+   * there is nothing to try.
+   */
   readonly complete: () => Promise<boolean>;
 }
 
@@ -160,6 +174,7 @@ function createOtherHosts(start: OpenInventory, options: PlaybookOptions): Other
   const selectAll = oncePerObject((current: OpenInventory) => current.select(everything).value);
   const listAll = (): ResolvedInventory => selectAll(inventory);
   const controller = readController(start.files.system, start.readSettings(undefined));
+  // For each playbook folder, all hosts with the values of their `group_vars` and `host_vars`.
   const views = new Map<string | undefined, ResolvedInventory>();
   return {
     describe: (folder) => ({
@@ -178,7 +193,8 @@ function createOtherHosts(start: OpenInventory, options: PlaybookOptions): Other
       const unread = [...views.values()]
         .flatMap(({ hosts }) => listAllFiles(hosts))
         .filter((file) => file.unread !== undefined);
-      // Ansible may be able to read a plain file that this tool cannot. `loadWhole` asks it for the values of all hosts.
+      // Ansible may be able to read a plain file that this tool cannot. `loadWhole` asks it for the values of all
+      // hosts.
       if (unread.some(({ isEncrypted }) => !isEncrypted))
         inventory = (await start.loadWhole?.()) ?? start;
       const decrypts = unread.some(({ isEncrypted }) => isEncrypted) && openKeyring().isConfigured;

@@ -1,8 +1,12 @@
 /**
- * Searches a project for reasons why a variables file may be in use, although the inventory has no group or host for it.
- * `group_vars/os_debian.yml`, for example, is used by a task `group_by: key=os_{{ … }}`, by a play that loads it by its path,
- * or by another inventory that shares the folder. All inventories share the folders beside a playbook, and the sources that
- * an `ansible.cfg` merges share theirs. Nothing is read before it is needed.
+ * Searches a project for reasons why a variables file may be in use, although the inventory has no group or host for
+ * it. `group_vars/os_debian.yml`, for example, may be used:
+ * - by a task `group_by: key=os_{{ … }}`;
+ * - by a play that loads it by its path;
+ * - by another inventory that shares the folder. All inventories share the folders beside a playbook, and the sources
+ *   that an `ansible.cfg` merges share theirs.
+ *
+ * Nothing is read before it is needed.
  * Loads late: only `lint`, `doctor` and `import` need it.
  */
 import { once, memo } from '../../base/data/memo.js';
@@ -29,14 +33,15 @@ interface UseReason {
 
 export interface VarsUse {
   readonly project: Project;
+  /** Searches the lines of the project's files. */
   readonly text: ProjectText;
   /** Whether a vars plugin may read files that Ansible's own plugin skips. */
   hasVarsPlugins(): boolean;
   /** What reads a file by its path. */
   findReader(path: string): FileReader | undefined;
   /**
-   * Whether a play can create this group or host, or add hosts to the group. With `users`, a task whose names cannot be
-   * read counts only if it can run before one of these plays.
+   * Whether a play can create this group or host, or add hosts to the group. With `users`, a task whose name is wholly
+   * computed, such as `key: "{{ item }}"`, counts only if it can run before one of these plays.
    */
   findCreator(
     kind: VarsFolder['kind'],
@@ -51,20 +56,25 @@ export interface VarsUse {
   findProvisioner(name: string): UseReason | undefined;
   /** Whether another inventory that reads the folder has this group or host. */
   findInOthers(folder: string, name: string): UseReason | undefined;
-  /** The inventory that reads the folder, but is taken for the source of an import; see `importedHosts`. */
+  /** The older inventory that reads the folder, but that `import` seems to have replaced; see `importedHosts`. */
   findReplaced(folder: string): string | undefined;
-  /** The same search for one of several separate inventories in `sources`. The rest of them then count as other inventories. */
+  /**
+   * The same search for one of several separate inventories in `sources`. The rest of them then count as other
+   * inventories.
+   */
   narrowTo(source: string, includedFiles?: readonly string[]): VarsUse;
 }
 
 export interface VarsUseOptions {
   /** Playbooks that count in addition to all those of the project. */
   readonly playbooks?: readonly string[];
-  /** The files that a typed inventory includes. They may look like other inventories, but are none. */
+  /**
+   * The files that an inventory in this tool's own format includes. They may look like other inventories, but are none.
+   */
   readonly includedFiles?: readonly string[];
   /**
-   * The hosts of an inventory that may be the result of an import. If just one file or folder in Ansible's
-   * formats has them all, it is taken for the source that was replaced, and does not count.
+   * The hosts of an inventory that the command `import` may have made from an older one. If just one file or folder in
+   * Ansible's formats has them all, it is taken for that older inventory, and does not count as another one.
    */
   readonly importedHosts?: readonly string[];
   /** Set by a caller that has opened the project already, so that the same one is used. */
@@ -81,11 +91,14 @@ export function openVarsUse(
   const project = openWholeProject(files, sources, playbooks, opened);
   const text = openProjectText(project);
   const listOthers = findOtherInventories(project, sources, importedHosts, includedFiles);
+  // A play expects a name if it has it in `hosts`, or in a line such as `inventory_hostname == 'db1'` or
+  // `'web' in group_names`.
   const findInPlays = nameFinder(() => [
     ...project.plays.flatMap(({ node }) => nodeAt(node, 'hosts') ?? []),
     ...text.findLines(/\binventory_hostname\w* *[=!]=|\bin +group_names\b/),
   ]);
   const findProvisioner = nameFinder(() => text.findLines(/\w/, provisioning));
+  // The `group_by` and `add_host` tasks that create groups (for `group_vars`) or hosts (for `host_vars`).
   const listCreators = (kind: VarsFolder['kind']): readonly Created[] =>
     listCreated(project).filter((task) => `${task.kind}_vars` === kind);
   // For `narrowTo`: all inventories, including those in `sources`.
@@ -138,6 +151,9 @@ export function openVarsUse(
   return use;
 }
 
+/**
+ * An inventory that names the group or host is a certain reason. One that only may have it, as a script may, is not.
+ */
 function findProvider(
   others: readonly OtherInventory[],
   folder: string,
@@ -160,21 +176,24 @@ function openWholeProject(
   opened: VarsUseOptions['opened'],
 ): Project {
   const { system } = files;
-  const searched = openProject(files, { ...opened, inventories });
-  const outside = searched.inventoryFolders
+  const searchedProject = openProject(files, { ...opened, inventories });
+  // `admits` is true for the paths in the project and in installed content.
+  const outsideFolders = searchedProject.inventoryFolders
     .map((folder) => system.realPath(folder))
     .filter(
       (folder) =>
-        !searched.files.admits(folder) && varsFoldersIn(folder).some((path) => system.kindOf(path)),
+        !searchedProject.files.admits(folder) &&
+        varsFoldersIn(folder).some((path) => system.kindOf(path)),
     );
-  const others = outside.map((root) => openProject(files, { inventories, root }));
+  const outsideProjects = outsideFolders.map((root) => openProject(files, { inventories, root }));
   const listPaths = ({ playbooks }: Project): readonly string[] =>
     playbooks.map(({ path }) => path);
-  const added = [...others.flatMap(listPaths), ...named];
-  if (added.length + outside.length === 0) return searched;
+  const addedPlaybooks = [...outsideProjects.flatMap(listPaths), ...named];
+  if (addedPlaybooks.length + outsideFolders.length === 0) return searchedProject;
   // Naming any playbook turns the search off, so those that it has found are named too.
-  const playbooks = added.length === 0 ? [] : [...listPaths(searched), ...added];
-  return openProject(files, { ...opened, inventories, playbooks, otherRoots: outside });
+  const playbooks =
+    addedPlaybooks.length === 0 ? [] : [...listPaths(searchedProject), ...addedPlaybooks];
+  return openProject(files, { ...opened, inventories, playbooks, otherRoots: outsideFolders });
 }
 
 /** The files of Vagrant, Molecule, Packer and Terraform, which generate inventories. */

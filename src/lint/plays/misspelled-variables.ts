@@ -4,8 +4,8 @@
  *     max_clinets: 200                # in group_vars
  *     MaxClients {{ max_clients }}    # in a template
  *
- * It is only a hint if the same file sets both names, or if a host with the variable runs a role that is not installed
- * and may read it. Such a role makes no difference if an installed one reads the twin, and nothing sets the twin.
+ * The finding is only a hint if the same file sets both names, or if a *missing* role, which is not installed, may read
+ * the variable.
  */
 import { isOfMissingRole } from '../../analysis/names/unseen-setters.js';
 import { indexNames } from '../../analysis/search/name-index.js';
@@ -39,58 +39,65 @@ export function findMisspelled(
   isChecked: (variable: Variable) => boolean,
 ): readonly UnreadFinding[] {
   const { project } = files;
-  const all = [...variables.filter(isChecked), ...listOfPlays(project, variables)].filter(
+  const candidates = [...variables.filter(isChecked), ...listOfPlays(project, variables)].filter(
     ({ name }) => name.length >= minLength,
   );
   const listTwins = ({ name }: Variable): readonly string[] => indexNames(project).listTwins(name);
   const findTwinRead = oncePerKey((twin) => findRead(files, twin));
   const isUnread = unreadTester(files);
-  const meetsMissingRole = missingReaderTester(project, hosts);
+  const mayRunMissingRole = missingReaderTester(project, hosts);
   const hasKnownWords = wordTester(project);
-  const check = (variable: Variable, twin: string): UnreadFinding | [] => {
+  const checkTwin = (variable: Variable, twin: string): UnreadFinding | [] => {
     const { name, layer, entry } = variable;
     // Both names are meant if one is the private form of the other, or if the value reads the twin.
     const isPrivate = twin === `_${name}` || name === `_${twin}`;
     if (isPrivate || listNeeded(entry.value).some((need) => need.name === twin)) return [];
-    const span = findTwinRead(twin);
-    if (span === undefined) return [];
-    const pair = { unread: name, meant: twin, mayBeRead: meetsMissingRole(variable) };
-    const isNamedAfterMissing = isOfMissingRole(project, name);
-    // A missing role is no excuse if an installed role reads the twin and nothing sets it, unless the variable is named
-    // after the missing role.
+    const twinRead = findTwinRead(twin);
+    if (twinRead === undefined) return [];
+    // `name-pairs.ts` joins the findings that have the same pair of names.
+    const pair = { unread: name, meant: twin, mayBeRead: mayRunMissingRole(variable) };
+    // Such as `ntp_servers`, if the role `ntp` is missing.
+    const isNamedAfterMissingRole = isOfMissingRole(project, name);
+    // A missing role is no excuse if an installed role reads the twin and nothing sets it, which is what
+    // `openUnsetReads` finds. A variable that is named after the missing role keeps the excuse.
     const missingRoleMayRead =
-      pair.mayBeRead && (isNamedAfterMissing || openUnsetReads(files).find(twin) === undefined);
+      pair.mayBeRead && (isNamedAfterMissingRole || openUnsetReads(files).find(twin) === undefined);
     // The name is plausible as one that the missing role reads, unless it has a word that the project has nowhere else.
-    const isPlausible = missingRoleMayRead && hasKnownWords(name, twin);
-    if (isPlausible && isNamedAfterMissing) return [];
+    const isPlausibleForMissingRole = missingRoleMayRead && hasKnownWords(name, twin);
+    if (isPlausibleForMissingRole && isNamedAfterMissingRole) return [];
     // Whoever sets both names in one place has not confused them.
-    const mayBeMeant = isPlausible || findEntry(layer.vars, twin) !== undefined;
+    const mayBeMeant = isPlausibleForMissingRole || findEntry(layer.vars, twin) !== undefined;
     // A name that may be meant gets a hint in the inventory, and nothing in a play or role.
     if (mayBeMeant && !isOfInventory(layer)) return [];
-    // Even an implausible name leaves a doubt, unless it stands among the variables of a role.
-    const isDoubtful = isPlausible || (missingRoleMayRead && !layer.kind.startsWith('role_'));
-    const message = `nothing reads \`${name}\`${isDoubtful ? ', unless a role that is not installed does' : ''}`;
-    const finding = reportUnread(entry, message, twin, span);
-    if (mayBeMeant || isDoubtful) return { diagnostic: asHint(finding), pair };
-    // If a value needs the twin, `lint/undefined-variable` at that read names this variable too, and replaces this finding.
+    // The missing role may read even an implausible name, unless that stands among the variables of another role.
+    const mentionsMissingRole =
+      isPlausibleForMissingRole || (missingRoleMayRead && !layer.kind.startsWith('role_'));
+    const message = `nothing reads \`${name}\`${mentionsMissingRole ? ', unless a role that is not installed does' : ''}`;
+    const finding = reportUnread(entry, message, twin, twinRead);
+    if (mayBeMeant || mentionsMissingRole) return { diagnostic: asHint(finding), pair };
+    // If a value needs the twin, `lint/undefined-variable` at that read names this variable too, and replaces this
+    // finding.
     return {
       diagnostic: finding,
       pair,
-      explainedBy: [{ ...finding, code: 'lint/undefined-variable', span }],
+      explainedBy: [{ ...finding, code: 'lint/undefined-variable', span: twinRead }],
     };
   };
-  return all
-    .filter(
-      (variable) =>
-        listTwins(variable).length > 0 &&
-        isUnread(variable) &&
-        !isThirdParty(project, variable.entry.source.path),
-    )
-    .flatMap((variable) =>
-      listTwins(variable)
-        .flatMap((twin) => check(variable, twin))
-        .slice(0, 1),
-    );
+  return (
+    candidates
+      .filter(
+        (variable) =>
+          listTwins(variable).length > 0 &&
+          isUnread(variable) &&
+          !isThirdParty(project, variable.entry.source.path),
+      )
+      // A variable is reported only for the first of its twins that gives a finding.
+      .flatMap((variable) =>
+        listTwins(variable)
+          .flatMap((twin) => checkTwin(variable, twin))
+          .slice(0, 1),
+      )
+  );
 }
 
 /** Reports an entry that nothing reads, and suggests the name `meant`, which is read at `span`. */
@@ -103,8 +110,8 @@ export function reportUnread(entry: Entry, message: string, meant: string, span:
 }
 
 /**
- * Hides the value in excerpts if the `meant` name is that of a secret. A misspelled name, such as `db_pasword`, does
- * not show that itself.
+ * Hides the value in excerpts if the `meant` name is that of a secret. A misspelled name, such as `db_pasword`, is not
+ * recognized as a secret by itself.
  */
 export function hideSecret(finding: Diagnostic, { value }: Entry, meant = ''): Diagnostic {
   return classifyName(meant) === undefined ? finding : { ...finding, secrets: [[value]] };
@@ -119,11 +126,11 @@ export function listOfPlays(
   ofInventory: readonly Variable[],
 ): readonly Variable[] {
   const { files } = project;
-  const taken = new Set(ofInventory.map(({ entry }) => files.realPath(entry.source.path)));
+  const inventoryPaths = new Set(ofInventory.map(({ entry }) => files.realPath(entry.source.path)));
   const variables = listVarsOfPlays(project)
     .filter(
       ({ vars: { source } }) =>
-        !taken.has(files.realPath(source.path)) && !files.isInstalled(source.path),
+        !inventoryPaths.has(files.realPath(source.path)) && !files.isInstalled(source.path),
     )
     .flatMap(({ kind, name, vars }) => {
       const layer = { kind, name, order: undefined, vars };
@@ -132,15 +139,23 @@ export function listOfPlays(
   return firstOfEach(variables, ({ entry }) => identifyEntry(entry));
 }
 
-/** The first read of a name. Undefined if only tasks set the name, since no variable is meant to have it then. */
+/**
+ * The first read of a name. Undefined if only tasks set the name, as `register` does, since no written variable is then
+ * meant to have that name.
+ */
 function findRead(files: LintedFiles, name: string): Span | undefined {
   const [read] = readsOf(files, name);
   const definitions = read ? listDefinitions(files, name) : [];
-  const isOfTasks = definitions.every(({ kind }) => /^(?:register|loop_var|set_fact)$/.test(kind));
-  return isOfTasks && definitions.length > 0 ? undefined : read?.span;
+  const isOnlySetByTasks = definitions.every(({ kind }) =>
+    /^(?:register|loop_var|set_fact)$/.test(kind),
+  );
+  return isOnlySetByTasks && definitions.length > 0 ? undefined : read?.span;
 }
 
-/** Returns a function that says whether a name has only words that the project uses elsewhere too. */
+/**
+ * Returns a function that says whether each word of a name, between its `_`, also occurs in the twin or in another name
+ * of the project.
+ */
 function wordTester(project: Project): (name: string, twin: string) => boolean {
   const counts = once(() => {
     const byWord = new Map<string, number>();

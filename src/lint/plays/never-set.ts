@@ -48,59 +48,67 @@ export const listNeverSet = oncePerObject(
   (files: LintedFiles): ReadonlyMap<string, NeverSet> =>
     new Map(
       listSuspects(files).flatMap((suspect) => {
-        // A similar word may be the key of some map, and no variable. Asking that first spares the search for reads.
+        // A similar name may be only the key of some map, and no variable. Asking that first spares the search for
+        // reads.
         const hasSign =
           suspect.isResult || suspect.similar.some((name) => isSetAnywhere(files, name));
-        const finding = hasSign ? check(files, suspect) : undefined;
+        const finding = hasSign ? checkSuspect(files, suspect) : undefined;
         return finding ? [[suspect.name, finding] as const] : [];
       }),
     ),
 );
 
 /** A `Suspect` is a name that no file has as a key. It has `similar` names that are set, or is read like a result. */
-function check(files: LintedFiles, { name, similar, isResult }: Suspect): NeverSet | undefined {
+function checkSuspect(
+  files: LintedFiles,
+  { name, similar, isResult }: Suspect,
+): NeverSet | undefined {
   const { project, sources } = files;
   const { reads, misplaced } = findOnlyReads(files, name) ?? { reads: [] };
   const hasDefaults = reads.some(hasDefault);
   // A `default` at only some of the reads shows that the author knows when the name is set.
   const isPartlyDefaulted = hasDefaults !== reads.every(hasDefault);
   if (reads.length === 0 || isPartlyDefaulted) return undefined;
-  const spans = reads.map(({ span }) => span);
+  const readSpans = reads.map(({ span }) => span);
+  // The places that set a similar name, and that the reads may have meant.
   const listSetters = (candidate: string): readonly Definition[] =>
     listDefinitions(files, candidate).filter((definition) =>
-      isResult ? definition.kind === 'register' : isRelated(project, definition, spans, sources),
+      isResult
+        ? definition.kind === 'register'
+        : isRelated(project, definition, readSpans, sources),
     );
   const meant = similar.find((candidate) => listSetters(candidate).length > 0);
   const setters = meant === undefined ? [] : listSetters(meant);
   // A plain variable needs a similar name. If that is set from this one, as in `email: "{{ mail }}"`, both are meant.
   if (!isResult && (meant === undefined || setters.some((setter) => passesOn(setter, name))))
     return undefined;
-  const read = spans.find(({ source }) => listCheckedPlays(project, source).length > 0);
-  if (read === undefined) return undefined;
-  const places = setters.map(({ key, span }) => key ?? span);
+  const reportedRead = readSpans.find(({ source }) => listCheckedPlays(project, source).length > 0);
+  if (reportedRead === undefined) return undefined;
+  const setterSpans = setters.map(({ key, span }) => key ?? span);
   // Which of the two names is misspelled: the one that is `read`, the one that is `set`, or `either`.
-  const slip =
+  const misspelledSide =
     meant === undefined || isResult ? 'read' : findRarerSlip({ project, sources }, name, meant);
   const message = `nothing ${isResult ? 'registers' : 'sets'} \`${name}\``;
-  const advice = advise(name, { meant, set: places[0], misplaced, slip });
-  const finding = diagnostic('lint/never-set', read, message, advice);
+  const advice = advise(name, { meant, set: setterSpans[0], misplaced, slip: misspelledSide });
+  const finding = diagnostic('lint/never-set', reportedRead, message, advice);
   const isFullyRead = (play: Play): boolean => contentsOf(project, play).gaps.length === 0;
   // A result is certainly missing if there is a likely cause, or if its plays have no unread role or file (a gap) that
   // may register it. A variable is certainly misspelled if the similar name is one edit away.
   const isCertain = isResult
     ? (meant ?? misplaced) !== undefined ||
-      listCheckedPlays(project, read.source).every(isFullyRead)
+      listCheckedPlays(project, reportedRead.source).every(isFullyRead)
     : areTwins(name, meant ?? '');
-  // `unread-variables.ts` may report the same mistake where the similar name is set. This makes a stand-in for that
-  // finding, which is matched by code and place.
+  // `unread-variables.ts` may report the same mistake where the similar name is set. A finding is dropped if one in its
+  // `explainedBy` or `yieldsTo` is printed. These are matched by code and place, so they need no message.
   const asUnread = (span: Span): Diagnostic => diagnostic('lint/unread-variable', span, '');
-  const suggested = slip === 'set' ? undefined : meant;
+  const suggested = misspelledSide === 'set' ? undefined : meant;
   if (isCertain && !hasDefaults)
-    return { diagnostic: finding, meant: suggested, explainedBy: places.map(asUnread) };
-  // The hint gives way to a finding of that rule at any of these places. If more places set the other name than read
-  // this one, only a finding at the read counts, which is where `name-pairs.ts` then puts it.
-  const rivals = places.length > reads.length ? [read] : [read, ...places];
-  return { diagnostic: asHint(finding), meant: suggested, yieldsTo: rivals.map(asUnread) };
+    return { diagnostic: finding, meant: suggested, explainedBy: setterSpans.map(asUnread) };
+  // The hint gives way to `lint/unread-variable` at the read or at a setter. But if the similar name has more setters
+  // than this name has reads, `name-pairs.ts` moves that finding to the read, so only the read counts.
+  const competingSpans =
+    setterSpans.length > reads.length ? [reportedRead] : [reportedRead, ...setterSpans];
+  return { diagnostic: asHint(finding), meant: suggested, yieldsTo: competingSpans.map(asUnread) };
 }
 
 function hasDefault({ guard }: NameRead): boolean {
@@ -136,15 +144,18 @@ function findOnlyReads(
   const { project } = files;
   const mentions = listMentions(project, name);
   if (mentions.some(isInProse)) return undefined;
+  // Only the reads by the plain name count, and not those through `hostvars`.
   const reads = readsOf(files, name).filter(({ through }) => through === 'name');
-  // A test such as `is defined` shows that the name may be unset on purpose. `check` deals with `default`.
+  // A test such as `is defined` shows that the name may be unset on purpose. `checkSuspect` deals with `default`.
   const expectsNoValue = (read: NameRead): boolean =>
     expectsUnset(read.guard) && !hasDefault(read) && !isAssumedByAssertion(project, read);
   if (reads.some(expectsNoValue)) return undefined;
+  // A mention after `register: ` or `register=`. If it were a real keyword, `isSetAnywhere` below would end the search.
   const misplaced = mentions.filter((span) => /\bregister(?:: +|=)["']?$/.test(textBefore(span)));
   const identify = (span: Span): string => keyOfRealSpan(project, span);
   // Any mention besides the reads and the misplaced `register` may set the name in a way that is not understood.
   const explained = new Set([...reads.map(({ span }) => span), ...misplaced].map(identify));
+  // `isPassed` is true if this command, a script or a document passes the name with `-e`.
   const isMeant =
     mentions.some((span) => !explained.has(identify(span))) ||
     isSetAnywhere(files, name) ||
@@ -192,7 +203,7 @@ function isInProse(mention: Span): boolean {
   return mention.source.path.endsWith('.md') || /(?:^|\n) *#.*$/.test(textBefore(mention));
 }
 
-/** The plays that reach a file. An installed role is not checked, so its files have none. */
+/** The plays that may run or load a file. An installed role is not checked, so its files have none. */
 function listCheckedPlays(project: Project, { path }: Source): readonly Play[] {
   return isThirdParty(project, path) ? [] : listReaching(project, path);
 }

@@ -1,9 +1,13 @@
 /**
- * Finds, for `overridden-by-play.ts`, the values of an inventory that a play reads but replaces first.
+ * Finds, for `overridden-by-play.ts`, the values of an inventory that a play reads but replaces first. Such a value is
+ * *lost*:
  *
- * It goes through each scope, which is a role in a play or the play's own tasks. If the scope reads a variable and has
- * a higher value for it, the written files suggest a loss. The interpreter of plays then confirms on which hosts that
- * happens.
+ *     port: 8080          # in group_vars/web.yml: lost
+ *     vars: {port: 80}    # in a play for `web` whose tasks read `port`
+ *
+ * The search goes through each *scope*, which is a role in a play or the play's own tasks. If the scope reads a
+ * variable and has a value of higher precedence for it, the written files suggest a loss. The interpreter of plays then
+ * confirms on which hosts that happens.
  */
 import { listWinners } from '../../ansible/layers/fold.js';
 import { findSpellings } from '../../ansible/layers/spellings.js';
@@ -36,22 +40,25 @@ export interface Loss extends Rival {
   isUsedByAPlay: boolean;
 }
 
+/** A `Variable` is one entry in a file of the inventory, so several may have the same name. */
 export function findLosses(
   project: Project,
   linted: LintedHosts,
   variables: readonly Variable[],
 ): ReadonlyMap<Variable, Loss> {
   const combines = linted.inventory.readSettings(undefined).mergesMaps ? 'merge' : 'replace';
-  const byName = groupedBy(variables, ({ name }) => name);
+  const variablesByName = groupedBy(variables, ({ name }) => name);
+  // An inventory in this tool's own format (a typed one) may spell a name differently than Ansible gets it.
   const { nameInAnsible } = findSpellings(linted.resolved.inventory);
+  // Each view is a scope with some hosts of its play.
   const listViews = scopeViewer(project, linted);
   const findRead = readFinder(project);
-  const groupByValue = valueGrouper(byName);
+  const groupHostsByWinner = valueGrouper(variablesByName);
   const confirmerIn = lossConfirmer(project, linted);
   // The names that a map sets, as far as they are among those of `variables`.
   const listNames = oncePerObject(({ entries }: MapNode) => {
     const names = entries.map(({ key }) => nameInAnsible(key));
-    return new Set(names.filter((name) => byName.has(name)));
+    return new Set(names.filter((name) => variablesByName.has(name)));
   });
   // The names among those of `variables` that the inventory sets for any of the hosts.
   const listSetByInventory = oncePerObject((hosts: readonly HostLayers[]) => {
@@ -59,15 +66,15 @@ export function findLosses(
     return [...new Set([...maps].flatMap((vars) => [...listNames(vars)]))];
   });
   const losses = new Map<Variable, Loss>();
-  // `above` are the maps with which the scope overrides the inventory. `certain` are the hosts that its play certainly has.
-  for (const { scope, above, certain } of listViews()) {
+  // `above` are the maps with which the scope overrides the inventory. The play certainly applies to `certainHosts`.
+  for (const { scope, above, certain: certainHosts } of listViews()) {
     // A name is contested if both the inventory and the scope set it.
-    const contested = listSetByInventory(certain).filter((name) =>
+    const contested = listSetByInventory(certainHosts).filter((name) =>
       above.some(({ vars }) => listNames(vars).has(name)),
     );
     const confirmLoss = confirmerIn(scope, contested);
     for (const name of contested)
-      for (const [variable, hosts] of groupByValue(certain)(name)) {
+      for (const [variable, hosts] of groupHostsByWinner(certainHosts)(name)) {
         const { play } = scope;
         // Only the first play that loses a value is reported.
         if ((losses.get(variable)?.play ?? play) !== play) continue;
@@ -75,7 +82,7 @@ export function findLosses(
         // The rival is the value of the play or role that certainly replaces this one.
         const rival = read && findRival(above, variable, combines);
         if (read === undefined || rival === undefined) continue;
-        const losing = confirmLoss(variable, hosts);
+        const losingHosts = confirmLoss(variable, hosts);
         const createLoss = (): Loss => ({
           ...rival,
           play,
@@ -83,14 +90,14 @@ export function findLosses(
           hosts: new Set(),
           isUsedByAPlay: false,
         });
-        for (const host of losing) memo(losses, variable, createLoss).hosts.add(host);
+        for (const host of losingHosts) memo(losses, variable, createLoss).hosts.add(host);
       }
   }
-  // A second pass looks for a scope that does see a lost value.
+  // A second pass sets `isUsedByAPlay` if some scope reads a lost value, and has no rival for it.
   const lostNames = new Set([...losses.keys()].map(({ name }) => name));
   for (const { scope, above, hosts } of lostNames.size === 0 ? [] : listViews())
     for (const name of listSetByInventory(hosts).filter((candidate) => lostNames.has(candidate)))
-      for (const variable of groupByValue(hosts)(name).keys()) {
+      for (const variable of groupHostsByWinner(hosts)(name).keys()) {
         const loss = losses.get(variable);
         // Only a value that is lost, and that no scope has been found to see yet, is of interest.
         if (loss?.isUsedByAPlay !== false || findRead(scope, name) === undefined) continue;
@@ -110,20 +117,22 @@ function lossConfirmer(
   project: Project,
   linted: LintedHosts,
 ): (scope: TaskScope, contested: readonly string[]) => LossConfirmer {
-  const byName = once(() => new Map(linted.resolved.hosts.map((host) => [host.host.name, host])));
+  const hostsByName = once(
+    () => new Map(linted.resolved.hosts.map((host) => [host.host.name, host])),
+  );
   return ({ play, use }, contested) => {
-    const asker = once(() => askWinnersInPlay(playsOf(project, linted), play, contested));
+    const askWinners = once(() => askWinnersInPlay(playsOf(project, linted), play, contested));
     return ({ entry }, candidates) => {
-      const hosts = candidates.flatMap(({ name }) => byName().get(name) ?? []);
+      const hosts = candidates.flatMap(({ name }) => hostsByName().get(name) ?? []);
       // Each answer has some hosts, the `places` where they read the variable, and the values that win there. The value
       // is lost if a place is in this scope, and the value is not among the winners.
-      const lost = asker()(entry.key, hosts).filter(
+      const answersWithLoss = askWinners()(entry.key, hosts).filter(
         ({ places, winners }) =>
           places.some(({ role }) => role?.path === use?.role.path) &&
           winners.every(({ span }) => keyOfSpan(span) !== keyOfSpan(entry.value)),
       );
-      const losing = new Set(lost.flatMap((answer) => answer.hosts));
-      return candidates.flatMap(({ name }) => (losing.has(name) ? name : []));
+      const losingHosts = new Set(answersWithLoss.flatMap((answer) => answer.hosts));
+      return candidates.flatMap(({ name }) => (losingHosts.has(name) ? name : []));
     };
   };
 }
@@ -153,7 +162,7 @@ function valueGrouper(
   const byEntry = new Map(
     [...byName.values()].flat().map((variable) => [identifyEntry(variable.entry), variable]),
   );
-  const valueOf = oncePerObject(({ layers }: HostLayers) =>
+  const winnerOf = oncePerObject(({ layers }: HostLayers) =>
     oncePerKey((name) => {
       // A typed inventory may spell the name differently, and its files are spelled like it.
       const key = byName.get(name)?.[0]?.entry.key ?? name;
@@ -163,6 +172,6 @@ function valueGrouper(
     }),
   );
   return oncePerObject((hosts) =>
-    oncePerKey((name) => groupedBy(hosts, (host) => valueOf(host)(name))),
+    oncePerKey((name) => groupedBy(hosts, (host) => winnerOf(host)(name))),
   );
 }

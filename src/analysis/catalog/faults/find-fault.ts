@@ -1,6 +1,11 @@
 /**
- * Chooses the *fault* of a call, the one reason why it fails: the first certain one in the order in which Ansible gets
- * to the parts of a task, or else the first uncertain one. Also decides whether the host goes on after it.
+ * Says why a task fails on a host, and whether the host goes on after that. A *call* is a task on one host, for one
+ * item of its loop, and its *fault* is the one reason that is reported:
+ *
+ *     - copy: {src: missing.txt, dest: "{{ undefined_name }}"}    # the fault is `undefined_name`
+ *
+ * Of several faults, the first certain one counts, in the order in which Ansible gets to the parts of a task. If none
+ * is certain, the first one counts.
  */
 import { oncePerObject } from '../../../base/data/memo.js';
 import { obstacleOf } from '../../templates/obstacles.js';
@@ -25,14 +30,20 @@ import { listWrongWords } from './wrong-words.js';
 import type { TemplateScope } from '../../templates/scopes.js';
 import { fromWhen } from '../../plays/open-conditions.js';
 
-/** A task for one item of its loop, with what its loop and conditions have shown. */
+/**
+ * A task for one item of its loop, with what its loop and conditions have shown. A condition is *open* if only a run
+ * decides it.
+ */
 export interface CallPass extends Pick<
   WriteJob,
   'scope' | 'locals' | 'conditions' | 'loopFailure'
 > {
   /** Set if a `when` gives no boolean. */
   readonly refusal?: RefusedCondition | undefined;
-  /** A fault of the module's name, `delegate_to`, the loop or the first open `when`. Ansible meets it whatever the other conditions say. */
+  /**
+   * A fault of the module's name, `delegate_to`, the loop or the first open `when`. Ansible meets it whatever the other
+   * conditions say.
+   */
   readonly earlyFault?: Fault | undefined;
   /** The undefined variables that the loop and the open conditions need. */
   readonly listNeededNames?: () => readonly string[];
@@ -46,6 +57,7 @@ export interface ArgumentProblems {
   readonly lackedNames: readonly string[];
 }
 
+/** `job` is the task on its host, with all that is needed to evaluate its templates. */
 export function findFault(
   job: TaskJob,
   pass: CallPass,
@@ -59,24 +71,28 @@ export function findFault(
     pass.earlyFault,
     toRefusalFault(job.step, call.refusal),
     inArguments,
-    // The files say nothing if the loop may fail first.
+    // The files that the task copies or renders are not judged if its loop may fail first.
     pass.loopFailure === undefined ? findFailingFile(call, controller) : undefined,
     findBrokenVariable(call, controller),
+    // A module, argument, choice, filter or test that Ansible does not have.
     ...listWrongWords(job.step, call),
     findBrokenShell(call),
     falseAssertion,
     findMissingHandler(call),
+    // A variable is undefined in a part that a run may not get to.
     neededNames.length === 0
       ? undefined
       : toFault({ kind: 'needed name' }, call.span, { isCertain: false }),
   ].filter((candidate) => candidate !== undefined);
   const fault = candidates.find(({ isCertain }) => isCertain) ?? candidates[0];
   if (fault === undefined) return undefined;
+  // An unknown module fails while the file is loaded, so nothing can catch that.
   const isRefusedAtLoad = fault.kind === 'wrong word' && fault.word.kind === 'module';
   return {
     ...fault,
     neededNames: [...new Set([...fault.missingNames, ...neededNames])],
     isConditional: call.conditions.length > 0,
+    // `failed_when` can excuse only a fault of which Ansible makes a result of the task.
     isCaught:
       !isRefusedAtLoad &&
       (mayIgnoreFailure(call) || (fault.givesResult && call.keywords.has('failed_when'))),
@@ -96,8 +112,9 @@ function findBrokenVariable(
   const [inArgument] = [...args.values()]
     .flatMap(listLeaves)
     .flatMap((segments) => findBrokenRead(segments) ?? []);
-  const [only, second] = files;
-  const reader = inArgument ?? (only && !second ? findBrokenInFile(only.content) : undefined);
+  const [firstFile, secondFile] = files;
+  const reader =
+    inArgument ?? (firstFile && !secondFile ? findBrokenInFile(firstFile.content) : undefined);
   if (reader === undefined) return undefined;
   // Before 2.19, `failed_when` also judges an error in a template file.
   const givesResult = inArgument === undefined && !isNewCore(controller);
@@ -109,7 +126,10 @@ const findBrokenInFile = oncePerObject((content: FileWrite['content']) =>
   content.kind === 'text' ? findBrokenRead(content.segments) : undefined,
 );
 
-/** The code of the first hole that stands for such a variable. */
+/**
+ * The first expression that reads a variable which Jinja cannot parse. An evaluated text consists of segments, and a
+ * *hole* is a segment whose expression gave no value.
+ */
 function findBrokenRead(segments: readonly Segment[]): string | undefined {
   for (const part of segments)
     if (part.kind === 'hole' && obstacleOf(part.unknown).isSyntaxError) return part.written;
@@ -117,8 +137,8 @@ function findBrokenRead(segments: readonly Segment[]): string | undefined {
 }
 
 /**
- * The fault of an `assert` with a false condition. There is none if the host has an unread file, which may set what it
- * tests.
+ * The fault of an `assert` with a false condition. There is none if a file of the host could not be read, since that
+ * file may set the tested variables.
  */
 function findFalseAssertion(
   { scopes, step, host }: TaskJob,

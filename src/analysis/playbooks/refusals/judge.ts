@@ -1,6 +1,6 @@
 /**
- * A refusal is a reason why some versions of Ansible do not load a file. This picks the refusals that hold for the
- * installed ansible-core and its settings, and words them.
+ * A *refusal* is a reason why some versions of Ansible do not load a file, such as "`host` is no keyword of a play".
+ * This file picks the refusals that hold for the installed ansible-core and its settings, and words them.
  */
 import { didYouMean } from '../../../base/text/suggest.js';
 import { minorOf } from '../../../ansible/plugin-setup/python-packages.js';
@@ -10,7 +10,10 @@ import { listOwnPlugins } from '../own-plugins.js';
 import type { Refusal } from './model.js';
 
 export interface JudgedRefusal extends Refusal {
-  /** False if the installed version is newer than our lists, or if it is not known and the oldest accepts the file. */
+  /**
+   * False if the installed version is newer than our lists of keywords. Also false if the version is not known, and the
+   * oldest listed version accepts the file.
+   */
   readonly isCertain: boolean;
 }
 
@@ -27,10 +30,12 @@ export function judgeRefusals(
   refusals: readonly Refusal[],
 ): readonly JudgedRefusal[] {
   const installed = version ? minorOf(version) : undefined;
-  // Versions are minor numbers, such as 18 for 2.18. One that is unknown, or newer than our lists of keywords, is judged
-  // like the newest listed one. `cores` is the range of versions that refuse.
+  // Versions are minor numbers, such as 18 for 2.18. `allCores` is the range that our lists of keywords cover. An
+  // unknown or newer version is judged like the newest listed one.
   const nearestListed = Math.min(installed ?? Infinity, allCores.last);
   return refusals.flatMap((refusal) => {
+    // `cores` is the range of versions that refuse. A setting can turn an `isOptional` refusal into a warning. A
+    // refusal with `lookup` does not hold if the project brings a lookup plugin of that name.
     const { cores = allCores, isOptional = false, lookup } = refusal;
     const isAccepted =
       nearestListed < cores.first ||
