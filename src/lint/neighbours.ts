@@ -1,7 +1,8 @@
 /**
- * Finds the *neighbours* of a typed inventory: other inventories that share files with it or use its exports. `lint` must
- * not call a definition unused that one of them needs. Searches the folders given with `--consumers`. If this inventory
- * includes other files, also searches its own folder and subfolders.
+ * Finds the *neighbours* of a typed inventory: other inventories that share files with it or use its exports. If
+ * `staging.yaml` and `production.yaml` both include `tags.yaml`, `lint` must not call a tag unused that only the other
+ * inventory has on a host. This searches the folders given with `--consumers`, and if the inventory includes other
+ * files, its own folder and subfolders.
  */
 import { dirname } from 'node:path';
 import { searchFolders } from '../ansible/environments/search-folders.js';
@@ -62,12 +63,12 @@ function* findNeighbours(
   );
   const localFiles = new Set([...included].filter((path) => isWithin(inventoryFolder, path)));
   // The peers are the other inventories of this run. They may lie outside the searched folders.
-  const paths = new Set([...search.paths, ...peersReading(localFiles, peers)]);
+  const candidates = new Set([...search.paths, ...peersReading(localFiles, peers)]);
   const resolutions: Resolution[] = [];
   const broken: string[] = [];
   // The included files that an unknown or broken inventory may read. Nothing in them is called unused.
-  const shared = new Set(search.isComplete ? [] : included);
-  for (const path of paths) {
+  const maybeShared = new Set(search.isComplete ? [] : included);
+  for (const path of candidates) {
     if (ownPaths.has(realPath(path)) || !mayNameFiles(system, path)) continue;
     // The cache of the peers is valid only for their own `system`, and not for one with the edits of `--fix`.
     const resolution =
@@ -75,17 +76,18 @@ function* findNeighbours(
         ? peers.resolve(path)
         : resolvePath(system, path, everything, { parse });
     yield undefined;
-    const common = listRealPaths(resolution, realPath).filter((file) => included.has(file));
+    const readByBoth = listRealPaths(resolution, realPath).filter((file) => included.has(file));
     // The files that an unreadable inventory names are unknown.
     const isUnreadable = resolution.loaded.workspace.files.length === 0;
+    // A consumer uses the exports of this inventory.
     const isConsumer = listUpstreamsAt(resolution, inventoryFolder, realPath).length > 0;
-    if (common.length === 0 && !isUnreadable && !isConsumer) continue;
+    if (readByBoth.length === 0 && !isUnreadable && !isConsumer) continue;
     if (resolution.valid) resolutions.push(resolution);
     else {
       // An inventory that was not loaded completely may read any included file.
       broken.push(path);
-      for (const sharedPath of resolution.loaded.workspace.complete ? common : included)
-        shared.add(sharedPath);
+      for (const sharedPath of resolution.loaded.workspace.complete ? readByBoth : included)
+        maybeShared.add(sharedPath);
     }
   }
   return {
@@ -93,7 +95,7 @@ function* findNeighbours(
     isComplete: consumers.length > 0 && search.isComplete,
     isCutShort: !search.isComplete,
     broken,
-    shared,
+    shared: maybeShared,
   };
 }
 

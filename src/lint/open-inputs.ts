@@ -1,6 +1,6 @@
 /**
- * Builds the inputs of the lint rules (`inputs.ts`) from an inventory and the project around it: the variables files, the
- * hosts with their layers, and the playbooks. It works for typed inventories and for those in Ansible's formats.
+ * Builds the inputs of the lint rules (`inputs.ts`) from an inventory and the project around it: the variables files,
+ * the hosts with their layers, and the playbooks. It works for typed inventories and for those in Ansible's formats.
  *
  * A *layer* is one map of variables that a host gets. A *view* lists the layers of all hosts for one folder of
  * playbooks, since that folder may have its own `group_vars` and `host_vars`.
@@ -44,13 +44,16 @@ export interface LintedProject {
   readonly use: VarsUse;
   /** The playbooks of `--playbook`, or else all. */
   readonly named: Project;
+  /** The value of `--playbook-dir`. */
   readonly playbookDir: string | undefined;
+  /** If set, only the findings in this folder are shown. */
   readonly shownFolder: string | undefined;
 }
 
 /** For a typed inventory, only these warnings from reading the variables files are passed on. */
 const ofUnreadFiles: readonly Code[] = ['ansible/unread-vars-file', 'syntax/too-large'];
 
+/** For a project with an inventory. `resolved` has the hosts of the inventory with their values. */
 export function openInputs(
   inventory: OpenInventory,
   resolved: ResolvedInventory,
@@ -65,21 +68,24 @@ export function openInputs(
   const playFolders = [undefined, ...views.all.map(({ folder }) => folder)];
   const settings = playFolders.map((folder) => inventory.readSettings(folder));
   const folders = listVarsFolders(files, settings);
-  // A typed inventory without variables files or other sources has nothing for these rules, and its hosts cost time.
-  const checkedViews = isTyped && folders.length === 0 && !inventory.merged ? [] : views.all;
+  // Listing the layers of all hosts is slow, and needless for a typed inventory without variables files or other
+  // sources.
+  const isOnlyTyped = isTyped && folders.length === 0 && !inventory.merged;
+  const checkedViews = isOnlyTyped ? [] : views.all;
   const listHosts = once(() => checkedViews.flatMap((view) => view.listHosts()));
   const layersOfHosts = new Set(listHosts().flatMap(({ layers }) => layers));
   // The maps of a typed inventory itself are left out, since the rules for typed inventories check them.
   const layers = [...layersOfHosts].filter((layer) => !isTyped || !isOwnLayer(layer));
   const loadedPaths = new Set(layers.map(({ vars }) => vars.source.path));
   const unreadSources = describeUnread(inventory);
-  // An unread source may add hosts that get the variables files which no known host gets.
+  // The variables files that no known host gets. They count only if a source of the inventory was not read, since that
+  // source may add hosts which get them.
   const listUnloadedFiles = once(() =>
     unreadSources.unread === undefined ? [] : readVarsFiles(files, folders, loadedPaths),
   );
   const isReadByExpression = createReadTest(resolved.inventory);
-  // Whether the inventory itself may read a variable, so that its value is needed even if a file overrides it. An export
-  // may read any variable.
+  // Whether the inventory itself may read a variable, so that its value is needed even if a file overrides it. An
+  // export may read any variable.
   const isReadInside = (name: string): boolean =>
     inventory.loaded?.exports.length !== 0 || isReadByExpression(name);
   const scanned = [...scanInventories(inventory), ...scanVarsFiles(files, folders, loadedPaths)];
@@ -157,6 +163,7 @@ function scanPlayFiles(
   folders: readonly VarsFolder[],
   scanned: readonly LintedFile[],
 ): readonly LintedFile[] {
+  // The variables files that may have a comment which silences `lint/unloaded-vars`.
   const accepting = listAcceptingFiles(project).filter(
     ({ path }) => !folders.some((folder) => isWithin(folder.path, path)),
   );
@@ -180,13 +187,13 @@ function listVarsFolders(
   return firstOfEach(folders, ({ path }) => system.realPath(path));
 }
 
-/** The files that Ansible would read for some group or host, each once, except those in `used`. */
+/** The files that Ansible would read for some group or host, each once, except those in `loadedPaths`. */
 function readVarsFiles(
   files: Files,
   folders: readonly VarsFolder[],
-  used: ReadonlySet<string>,
+  loadedPaths: ReadonlySet<string>,
 ): readonly FileLayer[] {
-  const seen = new Set([...used].map((path) => files.system.realPath(path)));
+  const seen = new Set([...loadedPaths].map((path) => files.system.realPath(path)));
   return folders.flatMap((folder) =>
     folder.entries.flatMap((entry) => {
       const { kind } = folder;

@@ -1,17 +1,13 @@
 /**
- * Decides which values `--fix` can remove from the maps of a typed inventory. It removes them one by one, as long as every
- * host keeps the same values in the same key order. Even an overridden key can matter for that order:
+ * Decides which values `--fix` can remove from the maps of a typed inventory. It removes them one by one, as long as
+ * every host keeps the same values in the same key order. Even an overridden key can matter for that order:
  *
  *     limits: {cpu: 1, memory: 2}    # a tag; without its `cpu`, the host would get `memory` first
  *     limits: {cpu: 4}               # a host with this tag
  *
- * Each path of a merged variable, such as `limits.cpu`, is a *merge point*. It records its *parts*, which are the values
- * that the layers set there, so the cost of a removal does not depend on the number of layers. Only the paths with
- * markers such as `!replace`, or with unknown values, are merged again.
- *
- * A *rank* is the values that layers of one order set for the variable. `removerFrom` builds a tree of merge points for
- * each list of ranks. A removal then marks the parts of the entry as removed, and `keepsValue` checks their merge
- * points.
+ * Merging all values again after each removal would be slow, so the merge is kept as a tree. Here the tree has three
+ * *merge points*: `limits`, `limits.cpu` and `limits.memory`. Each lists its *parts*, the values that are set at its
+ * path: 1 and 4 for `limits.cpu`. A removal marks parts as removed, and `keepsValue` checks only their merge points.
  */
 import { effectOf } from '../inventory/resolve/overlay.js';
 import type { Entry, Node } from '../formats/yaml/node.js';
@@ -26,12 +22,12 @@ import { withInnerEntries } from '../inventory/resolve/overlapping-entries.js';
 /** Removes a value of the variable `name`, or returns false if that would affect a host. */
 type Remover = (entry: Entry, name: string) => boolean;
 
-/** The value that one layer sets at a merge point. */
+/** The value that one tag, host or other source of variables sets at a merge point. */
 interface Part {
   readonly entry: Entry;
-  /** Values of the same rank are unified; higher ranks override lower ones. */
+  /** Its precedence. Values of the same rank, from tags of one order, are unified; a higher rank overrides them. */
   readonly rank: number;
-  /** Increases from the lowest layer to the highest, and in key order within a map. */
+  /** Increases from the lowest source to the highest, and in key order within a map. */
   readonly position: number;
   /** The entries of its value, if the merge point is merged key by key. */
   readonly children: Part[];
@@ -50,7 +46,11 @@ interface MergePoint {
   first: number;
   /** The position of the lowest part that can reach a host. A value that cannot be removed replaces all lower ones. */
   readonly visibleFrom: number;
-  /** `map`: merged key by key; `leaf`: the highest value wins; `mixed`: `inventory/resolve/` decides. */
+  /**
+   * - `map`: the parts are merged key by key.
+   * - `leaf`: the highest part wins.
+   * - `mixed`: anything else, such as markers like `!replace` or unknown values. The parts are merged again in full.
+   */
   readonly kind: 'map' | 'leaf' | 'mixed';
   /** The merged value; undefined for the kind `map`. */
   readonly value: Node | undefined;
@@ -58,7 +58,7 @@ interface MergePoint {
   next: MergePoint | undefined;
 }
 
-/** The values that some hosts merge for the variable `name`, lowest first. */
+/** The values that some hosts merge for the variable `name`, lowest first. A `Rank` has those of equal precedence. */
 interface RankSequence {
   readonly name: string;
   readonly ranks: readonly Rank[];
@@ -78,9 +78,9 @@ interface RemovalSearch {
 }
 
 /**
- * Creates a `Remover`. `sequences` maps each variable name to the sequences of values that hosts
- * merge. Only `candidates` can be removed. `removed` contains the entries that have already been
- * removed; the remover adds to it.
+ * Builds a tree of merge points for each sequence, and returns a `Remover`. It yields so that the caller can pause.
+ * `sequences` maps each variable name to the sequences of values that hosts merge. Only `candidates` can be removed.
+ * `removed` contains the entries that have already been removed; the remover adds to it.
  */
 export function* removerFrom(
   sequences: ReadonlyMap<string, readonly (readonly Rank[])[]>,
@@ -89,8 +89,9 @@ export function* removerFrom(
 ): Generator<undefined, Remover> {
   const occurrences = new Map<Entry, Occurrence[]>();
   /**
-   * For each variable, the sequences whose result already differs from the original one. That happens if an alias shares
-   * a removed entry with another variable. Their merge points cannot be trusted, so they are merged again in full.
+   * For each variable, the sequences whose result already differs from the original one. That happens if an alias
+   * shares a removed entry with another variable. Their merge points cannot be trusted, so they are merged again in
+   * full.
    */
   const changed = new Map<string, Set<readonly Rank[]>>();
   const setChanged = ({ name, ranks }: RankSequence): void => {
@@ -197,7 +198,10 @@ function addChildren(parts: readonly Part[], search: RemovalSearch): void {
   }
 }
 
-/** Drops the parts below the highest rank that both replaces everything below it and cannot be removed entirely. */
+/**
+ * The parts that can reach a host, whatever is removed. If a rank replaces all that is below it, and one of its parts
+ * must stay, the lower parts never show.
+ */
 function listVisible(parts: readonly Part[]): readonly Part[] {
   const lowestVisible = [...groupedBy(parts, ({ rank }) => rank).values()].findLast(
     (sameRank) =>
@@ -207,6 +211,7 @@ function listVisible(parts: readonly Part[]): readonly Part[] {
   return lowestVisible ? parts.slice(parts.indexOf(lowestVisible[0])) : parts;
 }
 
+/** Whether a value hides the lower ones, and is not merged with them. */
 function replaces(value: Node): boolean {
   const effect = effectOf(value);
   return value.kind !== 'unknown' && (effect === 'replace' || effect === 'unset');
@@ -279,7 +284,7 @@ function keepsValue(
   return !hasValue(point) || point.next === undefined || startOf(point) < startOf(point.next);
 }
 
-/** Returns the position of a merge point's key in the merged map. */
+/** The position of the lowest part that remains, which decides where the key stands in the merged map. */
 function startOf({ parts, first }: MergePoint): number {
   let index = first;
   while (parts[index]?.isRemoved === true) index++;

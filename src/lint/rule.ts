@@ -1,4 +1,10 @@
-/** A lint rule: a function that returns findings, with the inputs that it needs. The files in `records/` list all rules. */
+/**
+ * A lint rule: a function that returns findings, with the inputs that it needs. The files in `records/` list all rules:
+ *
+ *     rule(['typed', 'files'], findNotExecutable)    // calls `findNotExecutable(typed, files, allInputs)`
+ *
+ * The input `code` is the playbooks and roles without any inventory, so all environments of a project share it.
+ */
 import { oncePerObject } from '../base/data/memo.js';
 import type { RuleFinding } from './finding.js';
 import type { ProjectInputs, LintedCode } from './inputs.js';
@@ -19,16 +25,15 @@ export interface LintRule {
   readonly search: object;
 }
 
-/** The needed inputs, and then the object with all inputs. A rule that needs only `code` gets nothing else. */
+/**
+ * The arguments of a rule: the inputs in `Needs`, and then, unless it needs only `code`, the object with all inputs.
+ */
 type Arguments<Needs extends readonly Input[]> = [
   ...{ [Index in keyof Needs]: NonNullable<LintInputs[Needs[Index]]> },
   ...(Needs[number] extends 'code' ? [] : [LintInputs]),
 ];
 
-/**
- * Makes a rule from a function, which gets its inputs in the order of `needs`. One that needs only `code` runs once for
- * all environments that share this input.
- */
+/** Makes a rule from a function. A rule that needs only `code` runs once for all environments. */
 export function rule<const Needs extends readonly Input[]>(
   needs: Needs,
   search: (...inputs: Arguments<Needs>) => Findings,

@@ -1,4 +1,7 @@
-/** What the analysis says about a variable. It is all plain data, and still holds secrets: the printers hide them. */
+/**
+ * The types of what the analysis says about a variable, such as "`port` is 80 on web1 and web2, from group_vars/web,
+ * but a task may set it to 81". It is all plain data, and still holds secrets: the printers hide them.
+ */
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Source, Span } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -15,13 +18,13 @@ export interface Answer extends Origin {
   readonly places: readonly PlayPlace[];
   /** Undefined unless templates were evaluated. */
   readonly result: Result | undefined;
-  /** The values that only a run may put in its place, highest first. */
+  /** The values that may replace this one, depending on the run. Highest first. */
   readonly possible: readonly PossibleValue[];
-  /** What could not be read, and may set it. */
+  /** The roles and files that could not be read, and may set the variable. */
   readonly gaps: readonly Gap[];
-  /** Where it is read. It is empty unless the question was about readers. */
+  /** Where the variable is read. Empty unless the question was about readers. */
   readonly reads: readonly Read[];
-  /** False for the start of a play in which nothing is seen to read it. */
+  /** False for the start of a play in which nothing is seen to read the variable. */
   readonly isUsed: boolean;
 }
 
@@ -29,12 +32,13 @@ export interface Answer extends Origin {
 export interface Origin {
   /** The whole variable as it is written. Undefined if nothing sets it. */
   readonly whole: Node | undefined;
-  /** The part of it that was asked for. A secret, or a value that is not known, stands for all its keys. */
+  /** The part that was asked for, such as `db.port`. If `db` is secret or unknown, it is all of `db`. */
   readonly written: Node | undefined;
-  /** Each single value inside that part, with the layers (maps of variables) that win and lose it. */
+  /** Each single value in `written`, with the layers (maps of variables) that set it, winning or overridden. */
   readonly leaves: readonly Leaf[];
-  /** The layers that win and lose the part as a whole, highest first. */
+  /** The layers that give `written` its value, highest first. */
   readonly winners: readonly Contribution[];
+  /** The layers whose value for `written` is overridden, highest first. */
   readonly losers: readonly Contribution[];
   /** The files of the inventory that could not be read, and would win. */
   readonly rivals: readonly Layer[];
@@ -55,7 +59,7 @@ export interface PlayPlace {
   readonly index: number;
   /** False if the play only may run on the hosts here. */
   readonly isCertain: boolean;
-  /** True if it runs on them whichever playbook with the play is run. */
+  /** True if the play runs on these hosts in every playbook that has it. */
   readonly isAlwaysRun: boolean;
   /** True for what Ansible evaluates without a host, such as `hosts` and `serial`. */
   readonly isHostless: boolean;
@@ -63,7 +67,7 @@ export interface PlayPlace {
 
 /** What the templates in a value give. `value` is undefined for `omit`, and for a key that the result lacks. */
 export interface Result extends EvaluatedValue {
-  /** If the path leads through a template, all that this template gives. Otherwise it is `value`. */
+  /** For `db.port` where `db` is a template, the whole result of that template. Otherwise equal to `value`. */
   readonly ofTemplate: Node | undefined;
 }
 
@@ -71,7 +75,7 @@ export interface Result extends EvaluatedValue {
 export interface Read {
   readonly span: Span;
   readonly place: PlayPlace;
-  /** The variable that is read there, if it is `hostvars`, or another whose template reads this one. */
+  /** For an indirect read, the name in the text: `hostvars`, or a variable whose template reads this one. */
   readonly through: string | undefined;
   /** True if the variable is only given to a role that is not installed. */
   readonly isAssumed: boolean;
@@ -104,5 +108,5 @@ export interface HostRun {
   readonly isCertain: boolean;
 }
 
-/** The keys are equal for the same play or role, also in another environment of the project. */
+/** The plays and roles that a host runs. A play or role has the same key in every environment of the project. */
 export type HostRuns = Readonly<Record<'plays' | 'roles', ReadonlyMap<string, HostRun>>>;

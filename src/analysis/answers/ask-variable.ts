@@ -1,7 +1,9 @@
 /**
- * Answers what a variable is for some hosts, in the inventory or in plays, for `explain`, `get` and the editor. Each
- * question first collects *looks*, which are what one host sees in one place. It then evaluates their templates, and joins
- * equal looks into one `Answer`. `README.md` has an example.
+ * Answers what a variable is for some hosts, in the inventory or in plays, for `explain`, `get` and the editor. For
+ * `port`, the answers may be "80 on web1 and web2, from group_vars/web" and "81 on web3, from the `vars` of a play".
+ *
+ * Each question first collects *looks*. A look is what one host sees in one place: in the inventory, or at a `step` of
+ * a play, such as a task. Templates are then evaluated, and equal looks are joined into one `Answer`.
  * Loads late: only a question about plays or templates needs it.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -30,13 +32,16 @@ export interface Question extends Secrecy {
    * service that reads it, also through `hostvars`.
    */
   readonly at: 'inventory' | 'starts' | 'readers';
-  /** True to give the answers their results. Of `readers`, only those with reads get one. */
+  /** True to evaluate the templates in the values. With `readers`, only where something reads the variable. */
   readonly evaluates?: boolean;
-  /** True to parse only the files that set what a template reads. The notes then name no other broken file. */
+  /** True to parse only the files that set what a template reads. Other broken files then go unmentioned. */
   readonly readsFew?: boolean;
 }
 
-/** The answers are in the order of the run. `keys` are spelled as in the inventory. */
+/**
+ * `subject.shown` has the hosts in question. `keys` are the name of the variable and the keys below it, spelled as in
+ * the inventory. The answers are in the order of the run.
+ */
 export async function askVariable(
   subject: Subject,
   keys: Keys,
@@ -48,18 +53,20 @@ export async function askVariable(
     at === 'inventory'
       ? lookInInventory(shown, keys)
       : await withPlays(subject, (plays) => lookInPlays(plays, shown, keys, at));
-  const isEvaluated = (seen: Look): boolean =>
-    seen.origin.whole !== undefined &&
-    (at !== 'readers' || seen.reads !== undefined) &&
-    findTemplate(seen.origin.whole, keys, question) !== undefined;
-  if (!evaluates || !looks.some(isEvaluated)) return toAnswers(looks);
+  // `origin.whole` is the variable as it is written, and is undefined if nothing sets it.
+  const needsEvaluation = (look: Look): boolean =>
+    look.origin.whole !== undefined &&
+    (at !== 'readers' || look.reads !== undefined) &&
+    findTemplate(look.origin.whole, keys, question) !== undefined;
+  if (!evaluates || !looks.some(needsEvaluation)) return toAnswers(looks);
   const options = { ...question, skipsPlays: at !== 'starts' };
   return await withTasks(subject, options, (_listTasks, opener) => {
-    // This function runs again after each decryption, which can change the starts of plays, so their looks are made anew.
+    // `withTasks` calls this function again whenever it has decrypted a file. That file may change what the starts of
+    // plays see, so these looks are made anew.
     const current = at === 'starts' ? lookInPlays(openPlaysOf(subject), shown, keys, at) : looks;
-    const chosen = new Set(limitEvaluations(current.filter(isEvaluated), at));
+    const chosen = new Set(limitEvaluations(current.filter(needsEvaluation), at));
     const evaluate = createEvaluation(opener, keys, question);
-    return toAnswers(current, (seen) => (chosen.has(seen) ? evaluate(seen) : undefined));
+    return toAnswers(current, (look) => (chosen.has(look) ? evaluate(look) : undefined));
   });
 }
 
@@ -91,7 +98,9 @@ function lookInPlays(
   keys: Keys,
   at: 'starts' | 'readers',
 ): readonly Look[] {
+  // With `asAgreeing`, what a task sets counts as only possible if the plays would otherwise disagree.
   const looker = openLooker(plays, keys, at === 'starts' ? asAgreeing : undefined);
+  // `listed` is the host as `--list` prints it.
   const hosts = shown.hosts.map((host) => host.files?.listed ?? host);
   if (at === 'readers')
     return [
@@ -114,8 +123,8 @@ function limitEvaluations(looks: readonly Look[], at: Question['at']): readonly 
 }
 
 /**
- * Returns a function that evaluates the value of a look with the variables of its host and step. It gives undefined for a
- * value without templates.
+ * Returns a function that evaluates the value of a look with the variables of its host and step. It gives undefined for
+ * a value without templates.
  */
 function createEvaluation(
   opener: TaskOpener,
@@ -131,7 +140,7 @@ function createEvaluation(
         ? { ...task, scope: task.evaluator.scopeInHostvars(host.host.name, task.scope) }
         : task;
     };
-    // `whole` is the variable as it is written, and is undefined if nothing sets it.
+    // Nothing in the project sets the variable, but Ansible itself may.
     if (whole === undefined) return evaluateUnset(openTask, keys, question);
     const template = findTemplate(whole, keys, question);
     return template && evaluateTemplate(openTask(), template, question);

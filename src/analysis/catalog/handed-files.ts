@@ -1,7 +1,9 @@
 /**
- * Finds out whether a variable *hands* a file to code that we could not read, such as a missing role. With `app_config:
- * files/{{ inventory_hostname }}/app.conf`, an edit of `files/web1/app.conf` may change what that role does on `web1`,
- * but not on `web2`.
+ * Finds out whether a variable *hands* a file to code that could not be read, such as a missing role:
+ *
+ *     app_config: files/{{ inventory_hostname }}/app.conf
+ *
+ * An edit of `files/web1/app.conf` may then change what that role does on `web1`, but not on `web2`.
  */
 import { basename } from 'node:path';
 import { nowhere } from '../../base/source/source.js';
@@ -18,8 +20,8 @@ import { locateFile } from './named-files.js';
 import { readKeyOfStep } from './keywords.js';
 
 /**
- * Says whether the variable `name` names the file at the real path `path` on a host. The answer is `no` only if the
- * value has paths with the name of that file, and all of them lead elsewhere.
+ * Says whether the variable `name` names the file at the real path `path`, for the task and host of `viewpoint`. The
+ * answer is `no` only if the value has paths with the name of that file, and all of them lead elsewhere.
  */
 export function judgeHanding(
   { openJob }: Catalog,
@@ -28,22 +30,24 @@ export function judgeHanding(
   path: string,
 ): Verdict {
   const { step } = viewpoint;
+  // Evaluates `{{ name }}` as the task would. `askShared` does that once for all hosts that are alike.
   const value = askShared(viewpoint, `value of ${name}`, ({ host }) =>
     readKeyOfStep(openJob(step, host), name, templateAt(nowhere, `{{ ${name} }}`)),
   );
   const leaves = value ? listLeaves(value) : [];
-  // The texts in the value that have the name of the file.
+  // The strings in the value that have the name of the file. `nameOf` writes an unknown part as in `/home/⟦user⟧`.
   const namesakes = leaves
     .map((leaf) => nameOf(leaf))
     .filter((text) => text.includes(basename(path)));
   if (namesakes.length === 0) return 'may';
-  const isPath = (text: string): boolean => /^[\w./@+-]+$/.test(text);
+  const isPlainPath = (text: string): boolean => /^[\w./@+-]+$/.test(text);
   const { realPath } = step.run.project.files;
   const fits = (text: string): boolean =>
     mayNamePath(text, path, realPath) || locateFile(step, text).map(realPath).includes(path);
-  if (namesakes.filter(isPath).some(fits)) return 'yes';
+  if (namesakes.filter(isPlainPath).some(fits)) return 'yes';
+  // The value may also have the content of such a file, through `lookup('file', …)`.
   const readsFile = listInputs(leaves.map(inputsOf)).some(
     (input) => input.kind === 'file' && basename(input.name) === basename(path),
   );
-  return namesakes.every(isPath) && !readsFile ? 'no' : 'may';
+  return namesakes.every(isPlainPath) && !readsFile ? 'no' : 'may';
 }

@@ -1,6 +1,9 @@
 /**
- * Makes the calls that Ansible runs although no task names them: the start of a play, with its gathering of facts, and
- * the check of a role's `argument_specs`.
+ * Describes the work that Ansible does although no task names it: the start of a play, with its gathering of facts, and
+ * the check of a role's `argument_specs`. Each becomes a `Call`, the record of one module that runs on one host, so
+ * that it can be listed and compared like a task. `{hosts: web, serial: 2}` gives a call with the argument `serial`.
+ *
+ * The `inputs` of a call or condition are what it depends on. `diff` reports a change if they differ.
  */
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { collectFromNodes } from '../../formats/yaml/walk.js';
@@ -23,8 +26,8 @@ import { type StepJob, nameStep } from './job.js';
 import { indexAt } from '../plays/list-steps.js';
 
 /**
- * The call for the start of a play. Its arguments are the keywords of the play, such as `serial`. In a comparison, its
- * keywords are variables such as `ansible_port`.
+ * The call for the start of a play. Its `args` are the keywords of the play, such as `serial`. For `diff`
+ * (`isCompared`), its `keywords` are the variables that Ansible itself reads, such as `ansible_port`.
  */
 export function makePlayStartCall(job: StepJob): Call {
   const { engine, scopes, step, host } = job;
@@ -53,7 +56,7 @@ function tracePattern({ engine, scopes, step, openScope }: StepJob): Inputs {
   const pattern = nodeAt(step.node, 'hosts');
   if (!engine.isCompared || pattern === undefined) return [];
   const { state, interpreter } = step.run;
-  const joins = state.joins.filter(
+  const earlierAddHosts = state.joins.filter(
     (join) => join.step.time < step.time && join.step.task?.action === 'add_host',
   );
   /** What an `add_host` depends on. One host runs it for all, so only the first candidate is asked. */
@@ -61,10 +64,12 @@ function tracePattern({ engine, scopes, step, openScope }: StepJob): Inputs {
     findFirstHosts(join.step)
       .hosts.slice(0, 1)
       .map((host) => scopes.traceTask({ step: join.step, host }));
+  // If the evaluation exceeds its limits, the pattern may depend on anything.
   return (
     engine.evaluate(() => [
       scopes.traceValue(openScope(), 'hosts', pattern),
-      interpreter.sharing.apart(() => joins.map(traceJoin)),
+      // `apart` keeps what is read of other hosts from counting as read of this one.
+      interpreter.sharing.apart(() => earlierAddHosts.map(traceJoin)),
     ]) ?? [anything]
   );
 }
@@ -108,19 +113,20 @@ export function checkArguments(job: StepJob): readonly Call[] {
   const spec = findSpec(step);
   const tags = [...listTags(step), 'always'];
   if (use === undefined || spec === undefined || (flags && findRefusal(flags, tags))) return [];
-  // The step after the start of the role is its first file, whose conditions say whether the role has run before. Times
-  // count steps, so they give its index.
+  // `step` is the start of the role. The next step is its first file of tasks, whose conditions also say whether the
+  // role has run before. The `time` of a step is its number in the playbook.
   const next = run.steps[indexAt(run, step.time + 1)];
-  const inner = next?.parent === step ? next : step;
-  const doubts = findDoubts(inner, host);
+  const firstFile = next?.parent === step ? next : step;
+  // The doubts are the conditions that only a run decides. They are undefined if the host skips the role.
+  const doubts = findDoubts(firstFile, host);
   if (doubts === undefined) return [];
-  const conditions = describeDoubts({ step: inner, host }, doubts).map((doubt) => ({
+  const conditions = describeDoubts({ step: firstFile, host }, doubts).map((doubt) => ({
     ...doubt,
     inputs: [decisive('', doubt.written)],
   }));
   const fault = placeFault(findRefusedOption({ step, host }), step, conditions);
   // Each key and value of the specification is an input of the call, so that `diff` sees an edit. Descriptions are not.
-  const ofSpec = collectFromNodes([spec], (node, entry) =>
+  const specInputs = collectFromNodes([spec], (node, entry) =>
     entry && !entry.key.includes('description')
       ? decisive('its specification', entry.key + (node.kind === 'map' ? '' : keyOfValue(node)))
       : undefined,
@@ -133,7 +139,7 @@ export function checkArguments(job: StepJob): readonly Call[] {
       conditions,
       fault,
       unset: new Set(fault?.missingNames),
-      inputs: [ofSpec, traceArguments(job)],
+      inputs: [specInputs, traceArguments(job)],
     }),
   ];
 }

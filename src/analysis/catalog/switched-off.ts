@@ -1,6 +1,10 @@
 /**
- * The tasks that only a run can switch on, as `-e reset_cache=true` does for `when: reset_cache | default(false)`. No
- * host runs them as the project stands, but an edit of one is still a change.
+ * Finds the tasks that only the command line can switch on, as `-e reset_cache=true` does here:
+ *
+ *     - file: {path: /var/cache/shop, state: absent}
+ *       when: reset_cache | default(false)
+ *
+ * No host runs such a task as the project stands, but an edit of it is still a change.
  */
 import { findDefinitions } from '../search/definitions.js';
 import { findLoop } from '../playbooks/tasks.js';
@@ -20,12 +24,12 @@ import { firstOfEach } from '../../base/data/distinct.js';
 interface SwitchedOff {
   /** The names that decide whether the task runs, and that nothing in the project sets. */
   readonly names: readonly string[];
-  /** What the task would call. */
+  /** The modules that the task would call, with their arguments. */
   readonly calls: readonly Call[];
 }
 
 /**
- * For a step at which the host calls nothing: the names that would switch it on. Undefined if it is skipped for another
+ * For a task (`step`) that the host skips: the names that would switch it on. Undefined if it is skipped for another
  * reason.
  */
 export function findSwitchedOff(
@@ -38,19 +42,23 @@ export function findSwitchedOff(
   const names = (gate ? listUnsetNames(catalog, gate, host) : []).filter((name) =>
     isSetNowhere(catalog, name),
   );
+  // An import calls no module, and neither does a step without a task, such as the start of a role.
   const makesNoCall = step.task?.action.startsWith('import_') ?? true;
   if (names.length === 0 || makesNoCall) return undefined;
   return { names, calls: listSkippedCalls(catalog, step, host) };
 }
 
-/** What a task that the host skips would call. */
+/** What a task that the host skips would call. `askShared` computes it once for all hosts that are alike. */
 export function listSkippedCalls(catalog: Catalog, step: Step, host: string): readonly Call[] {
   return askShared({ step, host }, listSkippedCalls, (asked) =>
     listCallsIfRun(catalog.openJob(step as TaskStep, asked.host), listConditions(step)),
   );
 }
 
-/** The names that only a run sets, and that switch on a task which notifies the handler of this step. */
+/**
+ * The names that would switch on a task which notifies the handler at `step`. `stops` are the steps of the play among
+ * which such tasks are searched.
+ */
 export function listSwitchesOfHandler(
   catalog: Catalog,
   step: Step,
@@ -67,7 +75,8 @@ export function listSwitchesOfHandler(
 }
 
 /**
- * Whether the project never sets a name. A file that no play loads does not count, since it is meant for `-e @FILE`.
+ * Whether the project never sets a name. A file that no play loads (`file`) does not count, since it is meant for
+ * `-e @FILE`. Neither does a computed name that only may be this one. The answer is cached.
  */
 function isSetNowhere({ interpreter, plays }: Catalog, name: string): boolean {
   return interpreter.keep(plays, `is set nowhere ${name}`, () => {
@@ -85,7 +94,7 @@ function listConditions(step: Step): readonly OpenCondition[] {
       written: fromWhen(node, outer).written,
       inputs: [],
     }));
-    // The items of a list that is written out are in the calls.
+    // Only a loop over a template is a condition. The items of a list that is written out are in the calls.
     if (loop?.value.kind !== 'string') return whens;
     return [...whens, { kind: 'loop', written: `${loop.value.value} has items`, inputs: [] }];
   });

@@ -1,7 +1,12 @@
 /**
  * Evaluates the arguments and keywords of a task into a tree of lists, maps and *leaves*, which are its scalars. Each
- * leaf is evaluated alone, so that one secret or fact does not hide the others. `{port: "{{ 80 }}", name: "{{
- * ansible_fqdn }}"}` gives a map with the value 80 and a *hole*, which stands for what only a run knows.
+ * leaf is evaluated alone, so that one secret or fact does not hide the others:
+ *
+ *     port: "{{ 80 }}"                   # the value 80
+ *     name: "web.{{ ansible_domain }}"   # the text `web.`, and a *hole*, which stands for what only a run knows
+ *
+ * A leaf is a list of such pieces, its *segments*. Each remembers the code that gave it (`written`), and what that code
+ * has read (`inputs`).
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { isRedacted } from '../../base/secrecy/secrecy.js';
@@ -34,9 +39,9 @@ import { isWholeEntry } from './whole-entries.js';
 export interface ArgumentReader {
   /** Undefined for `omit`. `path` names the value, and starts with its key. */
   readonly read: (node: Node, path: Path) => Argument | undefined;
-  /** Why Ansible fails on what was read so far. What fails is a hole in the result. */
+  /** Why Ansible fails on what was read so far. A template that fails is a hole in the result. */
   readonly failures: readonly string[];
-  /** The whole entries of `hostvars` in what was read so far. Each is a hole in the result. */
+  /** The values so far that are all of `hostvars`, or of `hostvars[host]`. Each is a hole in the result. */
   readonly wholeEntries: readonly Value[];
 }
 
@@ -74,6 +79,7 @@ function readNode(job: ArgumentJob, node: Node, path: Path): Argument | undefine
     if (node.kind === 'string' && holdsTemplate(node.value)) return readTemplate(job, node.value);
     if (node.kind === 'string' || node.kind === 'unsafe') return textArgument(node.value);
   }
+  // What is left is a secret, or a scalar that is no string.
   return readPart(job, {
     raw: job.engine.convert(node, path, job.scope),
     written: pathText(path),
@@ -82,6 +88,7 @@ function readNode(job: ArgumentJob, node: Node, path: Path): Argument | undefine
   });
 }
 
+/** Builds a list or map, without the parts that are `omit`. The keys of a list are ignored. */
 function toArgument(
   kind: 'list' | 'map',
   parts: readonly (readonly [string, Argument | undefined])[],
@@ -102,13 +109,14 @@ interface ResultPart {
 /** A template that is one expression keeps the type of its result, so that a list stays a list. */
 function readTemplate(job: ArgumentJob, text: string): Argument | undefined {
   const { engine } = job;
+  // `parseOutput` gives the expression if the text is one `{{ … }}`, and `capture` evaluates it.
   const expression = engine.parseOutput(text);
   const captured = expression && engine.capture(job.scope, expression);
   // If the one expression is known, its value is split into leaves. Any other template is rendered as a text below.
   if (captured !== undefined && 'value' in captured) {
     // The code without its delimiters, on one line.
     const written = text.replaceAll(/^\{\{[-+]?\s*|\s*[-+]?\}\}\n?$/g, '').replaceAll(/\s+/g, ' ');
-    // A text keeps the newline after its expression.
+    // If a newline follows the expression, Ansible keeps it in a string. Rendering below does that.
     if (typeof captured.value !== 'string' || !text.endsWith('\n'))
       return readValue(job, { raw: captured.value, written, inputs: captured.inputs, depth: 0 });
   }
@@ -123,8 +131,8 @@ function readTemplate(job: ArgumentJob, text: string): Argument | undefined {
 }
 
 /**
- * Evaluates a part that may still be a placeholder, a value that is computed only when it is read. If that gives no
- * value, rendering the part gives its hole or its failure.
+ * Evaluates a part that may still be lazy, such as an item that is a template itself. `givenExpression` just reads the
+ * part. If that gives no value, rendering the part gives its hole or its failure.
  */
 function readPart(job: ArgumentJob, part: ResultPart): Argument | undefined {
   const captured = job.engine.capture(job.scope, givenExpression, part.raw);
@@ -133,7 +141,7 @@ function readPart(job: ArgumentJob, part: ResultPart): Argument | undefined {
     : renderPart(job, part);
 }
 
-/** Splits an evaluated part into leaves. The items of a list or map may still be placeholders. */
+/** Splits an evaluated part into leaves. The items of a list or map may still be lazy. */
 function readValue(
   job: ArgumentJob,
   part: ResultPart & { readonly raw: Value },
@@ -143,7 +151,7 @@ function readValue(
   if (value === null || typeof value === 'string')
     return { kind: 'leaf', segments: [toValueSegment(written, value, inputs)] };
   if (isKind(value, 'omit')) return undefined;
-  // From 2.19 on, Ansible refuses these two as results.
+  // From 2.19 on, Ansible refuses a range or a method as a result.
   if (isKind(value, 'range') && !engine.isOldCore)
     failures.push(`in \`${showFailingCode(written)}\`, ${bareRange}`);
   if (isKind(value, 'callable') && !engine.isOldCore)
@@ -173,8 +181,8 @@ function readValue(
 }
 
 /**
- * Renders a part as one leaf. The template `{{ _given }}` reads it, and the segments then get the code that really leads
- * to the part in place of that name.
+ * Renders a part as one leaf, by passing it to the template `{{ _given }}`. The name `_given` in the segments is then
+ * replaced with the code that really leads to the part.
  */
 function renderPart(job: ArgumentJob, { raw, written, inputs }: ResultPart): Argument {
   const segments = render(job, givenTemplate, raw).map((segment) =>
@@ -189,7 +197,10 @@ function renderPart(job: ArgumentJob, { raw, written, inputs }: ResultPart): Arg
   return { kind: 'leaf', segments };
 }
 
-/** If a text fails, its undefined names become holes. If it still fails, the whole text is one hole. */
+/**
+ * Renders a text. If that fails, it is rendered again with holes for its undefined names. If it still fails, the whole
+ * text is one hole.
+ */
 function render(job: ArgumentJob, text: string, given?: Raw): readonly Segment[] {
   const { engine, scope } = job;
   const attempt = (): Rendering => engine.renderText(scope, text, given);
@@ -197,6 +208,7 @@ function render(job: ArgumentJob, text: string, given?: Raw): readonly Segment[]
   // A rendering is a list of segments, or else a failure, which has a `kind`.
   if (!('kind' in strict)) return strict;
   const message = describeFailure(job, strict);
+  // A limit of this evaluator is no failure in Ansible.
   const isOurLimit = strict.kind === 'unsupported' || strict.kind === 'limit';
   if (!isOurLimit) {
     job.failures.push(message);

@@ -1,5 +1,6 @@
 /**
- * Says which names and keys a condition has tested, once its outcome is known. They are given as paths, such as `db.port`.
+ * Says which names and keys a condition has tested for existence, so that reading them in its branches is safe. They
+ * are given as paths, such as `db.port`, for each outcome of the condition:
  *
  *     a is defined and b is defined    if true: a, b
  *     a is undefined or b > 1          if false: a
@@ -43,6 +44,7 @@ export const findTested: (condition: JinjaNode) => Tested = oncePerObject((node:
   if (node.type === 'logic') {
     const left = findTested(node.left);
     const right = findTested(node.right);
+    // `a or b` is `not (not a and not b)`.
     return node.operator === 'and' ? both(left, right) : negate(both(negate(left), negate(right)));
   }
   if (node.type === 'filter' && shortPluginName(node.name) === 'bool')
@@ -83,6 +85,7 @@ function readDirectTest(node: JinjaNode): Tested | undefined {
     const tested = { ifTrue: listPathsBelow(node.value), ifFalse: [] };
     return shortPluginName(node.name) === 'defined' ? tested : negate(tested);
   }
+  // `'port' in db` is read as an access whose steps are `db` and `port`.
   const access = node.type === 'compare' ? readAccess(node) : undefined;
   if (node.type !== 'compare' || access === undefined) return undefined;
   const key = access.steps.at(-1)?.word;
@@ -98,11 +101,12 @@ function listProbed(node: JinjaNode): readonly string[] {
   const inParts = partsOf(node).flatMap(listProbed);
   if (node.type === 'filter' && isDefaultFilter(node.name))
     return [...inParts, ...listPathsBelow(node.value)];
+  // `allowedBy` is set for a key that may be missing, as in `db.get('port')`.
   const access = node.type === 'call' ? readAccess(node) : undefined;
   return access?.steps.at(-1)?.allowedBy ? [...inParts, ...listPaths(access).slice(-1)] : inParts;
 }
 
-/** The paths of the access at the start of a chain of filters. */
+/** The paths that the start of a chain of filters reads. `db.port | int` gives `db` and `db.port`. */
 function listPathsBelow(node: JinjaNode): readonly string[] {
   const access = readAccess(node);
   if (access !== undefined) return listPaths(access);

@@ -39,6 +39,7 @@ export interface Expectation {
 export function listExpectations(scope: NameScope, name: string): readonly Expectation[] {
   const { project, sources } = scope;
   return [
+    // The guard of a read is what its author has written for the case that the name is unset, such as `default`.
     ...findReads(project, name, sources)
       .filter(({ guard }) => expectsUnset(guard))
       .map(({ guard, span }): Expectation => ({
@@ -66,9 +67,11 @@ function classifyAssignment(scope: NameScope, mention: Span): Expectation['kind'
   // A value follows the name, as in `release: 1.2` and `release = 1.2`.
   if (!/^["'`]?(?::| *=(?!=))/.test(after)) return undefined;
   if (basename(path).startsWith('argument_specs.')) return 'documented';
+  // The keys in a template or a copied file belong to another program.
   if (isTemplate(project, path) || kind === 'files') return undefined;
   // The line is commented out.
   if (/(?:^|\n)[ \t]*#[# \t-]*$/.test(textBefore(mention))) return 'documented';
+  // A file that a play evaluates, or any file of tasks, is code and no documentation.
   if (isEvaluated(scope, path) || /^(?:tasks|handlers|meta)$/.test(kind)) return undefined;
   if (kind === 'group_vars' || kind === 'host_vars')
     return /sample|example|dist/.test(basename(path)) ? 'documented' : 'other environment';
@@ -79,6 +82,7 @@ function classifyAssignment(scope: NameScope, mention: Span): Expectation['kind'
 /** Whether an assertion takes the name for granted, as `that: port > 1` does, and `that: port is defined` does not. */
 export function isAssumedByAssertion({ files }: Project, { guard, span }: NameRead): boolean {
   if (guard.kind !== 'asked' || guard.by !== 'assert') return false;
+  // The whole assertion gives the read its guard. Its conditions are read again alone, to see if they guard it too.
   const { root } = files.parseIf(span.source.path);
   return collectFromNodes(root ? [root] : [], (node, entry) =>
     entry?.key === 'that' ? itemsOf(node) : [],
@@ -90,23 +94,23 @@ export function isAssumedByAssertion({ files }: Project, { guard, span }: NameRe
 }
 
 /**
- * Whether a play, or an earlier one of its playbook, asks the run for a name with `assert`, `mandatory` or
- * `is defined`. A prompt defines its name, which is then never missing. A project that keeps its vault out of Git
- * expects the names that start with `vault_`.
+ * Whether a play, or an earlier one of its playbook, checks a name with `assert`, `mandatory` or
+ * `is defined`, and so expects the value from whoever runs it.
  */
 export function asksFor(scope: NameScope, run: PlayRun, name: string): boolean {
   const { keep, project } = run.interpreter;
-  // `keep` computes each answer once for its two keys.
+  // `keep(owner, key, compute)` is a cache.
   return keep(run, `asks for ${name}`, () => {
     const folders = [project.root, ...project.inventoryFolders];
+    // A project that keeps its vault out of Git expects the names that start with `vault_`.
     if (name.startsWith('vault_') && mayBeIgnored(project, folders, 'group_vars/all/vault.yml'))
       return true;
     const reads = keep(asksFor, name, () => findReads(project, name, scope.sources));
-    const runs = run.state.runs.filter(({ index }) => index <= run.index);
-    const assertions = runs.flatMap(listAssertions);
+    const runsSoFar = run.state.runs.filter(({ index }) => index <= run.index);
+    const assertions = runsSoFar.flatMap(listAssertions);
     if (reads.some((read) => assertions.some((task) => isChecked(task, read)))) return true;
     // A `mandatory` or `is defined` counts if one of these plays uses its file, or the inventory does.
-    const plays = new Set(runs.map(({ play }) => play));
+    const plays = new Set(runsSoFar.map(({ play }) => play));
     return reads
       .filter(
         ({ guard }) => guard.kind !== 'none' && (guard.by === 'mandatory' || guard.by === 'test'),

@@ -1,6 +1,8 @@
 /**
- * Finds where a file or a value reads a variable, certainly or possibly. The result depends only on the text. An index
- * of words picks the pieces of Jinja that contain the name in question, and only these are parsed.
+ * Finds where a file or a value reads a variable, certainly or possibly. `{{ db_port }}` certainly reads `db_port`,
+ * and `{{ vars['db_' ~ key] }}` may. The result depends only on the text.
+ *
+ * Parsing is costly, so an index of words picks the pieces of Jinja that contain the name, and only these are parsed.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject, once, memo } from '../../base/data/memo.js';
@@ -23,6 +25,7 @@ import type { NameRead } from '../jinja/read-model.js';
 import { listBoundNames } from '../jinja/read-statements.js';
 import { listReadsOfText } from '../jinja/read-text.js';
 import { listCodes, listCodesOfInventory } from './jinja-codes.js';
+
 /** A place that reads a variable, or may do so. */
 export interface Use {
   /**
@@ -84,6 +87,7 @@ export const readsInPython = oncePerObject((source: Source): Reads =>
 export const readsInInventory = oncePerObject((root: Node): Reads =>
   indexReads(
     listCodesOfInventory(root),
+    // A comment is matched whole, so that the words in it are not. A word before `:` or `=` is a key.
     listMatches(codeOfFile(root.source), /(?<=^|\s)#.*|\b\w+\b(?!["']?:|\s*=(?!=))/gm),
   ),
 );
@@ -130,11 +134,12 @@ function indexReads(codes: readonly JinjaCode[], otherWords: readonly Word[] = [
     // A name such as `app-port`, which only `vars['app-port']` can read, is indexed under `app`.
     const [firstWord = ''] = name.split('-', 1);
     for (const [code, words] of groupedBy(byWord().get(firstWord) ?? [], (word) => word.code)) {
-      for (const { through, span } of jinjaCodes.has(code)
-        ? (indexCertain(code).get(name) ?? [])
-        : [])
-        byStart.set(span.start, { how: through, span });
-      for (const { start } of firstWord === name ? words : []) {
+      // The text around `otherWords` is no Jinja, and is not parsed.
+      if (jinjaCodes.has(code))
+        for (const { through, span } of indexCertain(code).get(name) ?? [])
+          byStart.set(span.start, { how: through, span });
+      if (firstWord !== name) continue;
+      for (const { start } of words) {
         const span = wordSpan(code, { start, end: start + name.length });
         memo(byStart, span.start, (): Use => ({ how: 'word', span }));
       }
@@ -158,8 +163,9 @@ function indexReads(codes: readonly JinjaCode[], otherWords: readonly Word[] = [
 const minFixedLength = 3;
 
 /**
- * Whether an open read says enough about the name to count as a use of the variables that fit it. Its pattern has the
- * fixed parts of the name, so a single part is the whole name. `option` marks a lookup that reads its own settings.
+ * Whether an open read says enough about the name to count as a use of the variables that fit it. `pattern` has the
+ * fixed parts of the name, as `port_` is in `'port_' ~ stage`. A pattern of one part is a whole name. The settings
+ * that a lookup reads for itself (`option`) count only if their whole name is known.
  */
 function isSpecific({ pattern, through }: PlacedOpenRead): boolean {
   return (
@@ -195,7 +201,7 @@ function listOpenInCode(code: JinjaCode): readonly PlacedOpenRead[] {
     const { start, end } = rangeOfNode(code, node);
     const written = stringOf(node) ?? `{{ ${code.value.slice(start, end)} }}`;
     const isLocal = written.split(/\W+/).some((word) => listBoundNames(statements).has(word));
-    // With `key`, the node gives the name of one variable. With `selection`, all variables that fit are read.
+    // Only a `key`, as in `vars[name]`, names one variable. A `selection`, as in `q('varnames', '^db_')`, names many.
     const template = through === 'key' && !isLocal ? written : undefined;
     const span = spanOfNode(code, node);
     const bound =

@@ -23,9 +23,9 @@ const onlyOfPlays = ['import_playbook', 'pre_tasks', 'post_tasks', 'gather_facts
 const signs = [...onlyOfPlays, 'tasks', 'handlers', 'roles'];
 
 /** Beside `roles` or a typo of it, these keys make a play. `sudo` is a keyword of early versions. */
-const supporting = /^(?:vars_files|vars_prompt|remote_user|become_\w+|serial|sudo(?:_user)?)$/;
+const supportingKey = /^(?:vars_files|vars_prompt|remote_user|become_\w+|serial|sudo(?:_user)?)$/;
 
-/** The form of a role from Galaxy or from a collection. */
+/** The form of a role from Galaxy or from a collection, such as `acme.nginx` and `acme.web.nginx`. */
 const qualifiedName = /^\w[\w-]*(?:\.[\w-]+){1,2}$/;
 
 /** Whether an item of a file is evidently a play. `hosts` alone is no evidence, since data has that key too. */
@@ -34,8 +34,8 @@ export function isEvidentPlaybook(finder: RoleFinder, root: Node): boolean {
 }
 
 /**
- * Whether a file is a playbook whose `hosts` is misspelled, wherever it lies. A table of machines has `host` and `roles`
- * too, so the item needs tasks or a role that exists, and only keys of a play.
+ * Whether a file is a playbook whose `hosts` is misspelled, wherever it lies. A table of machines has `host` and
+ * `roles` too, so the item needs tasks or a role that exists, and only keys of a play.
  */
 export function hasPlayWithMisspelledHosts(finder: RoleFinder, root: Node): boolean {
   const hasWork = (entry: Entry): boolean =>
@@ -62,9 +62,10 @@ function hasKeyOfPlay({ key }: Entry): boolean {
   return keywordsOf.play.has(key) || findMisspelled(key, keywordsOf.play) !== undefined;
 }
 
+/** Whether an item has one of the `signs`, or a typo of one, and the further evidence that this key needs. */
 function hasSign(finder: RoleFinder, item: MapNode): boolean {
   const hasOnlyKeywords = once(() => item.entries.every(hasKeyOfPlay));
-  const isSupported = once(() => item.entries.some(({ key }) => supporting.test(key)));
+  const isSupported = once(() => item.entries.some(({ key }) => supportingKey.test(key)));
   return item.entries.some((entry) => {
     const { key, value } = entry;
     if (key.endsWith('.import_playbook')) return true;
@@ -74,7 +75,8 @@ function hasSign(finder: RoleFinder, item: MapNode): boolean {
     if (key === 'roles') return isSupported() || hasRoles(finder, item, entry, hasOnlyKeywords());
     if (intended === 'roles')
       return hasOnlyKeywords() && (isSupported() || hasMisspelledRoles(finder, entry));
-    // What is left is `tasks` or `handlers`. A typo of these needs both kinds of evidence.
+    // What is left is `tasks` or `handlers`. Spelled correctly, the key needs either maps in its value, or only
+    // keywords of a play beside it. A typo needs both.
     const hasMaps = mapsOf(value).length > 0;
     return key === intended ? hasMaps || hasOnlyKeywords() : hasMaps && hasOnlyKeywords();
   });
@@ -88,6 +90,7 @@ function hasRoles(
   hasOnlyKeywords: boolean,
 ): boolean {
   const hosts = item.entries.find(({ key }) => key === 'hosts' || findMisspelled(key, ['hosts']));
+  // A play mostly has one text in `hosts`, such as `web:db`, while data tends to have a list.
   const hasPattern = hosts?.key === 'hosts' && textOf(hosts.value) !== undefined;
   return (
     hasPattern ||
@@ -99,15 +102,17 @@ function hasRoles(
 }
 
 /**
- * Whether a key that is close to `roles` is a typo of it. `rules` and `role` are words of their own, so for these the
- * values must be roles.
+ * Whether a key that is close to `roles` is a typo of it. `rules`, and `role` without a list, are common in data. For
+ * these two, at least one name must be an installed role, and the rest must look like roles from Galaxy.
  */
 function hasMisspelledRoles(finder: RoleFinder, entry: Entry): boolean {
   const { key, value } = entry;
   if (key !== 'rules' && (key !== 'role' || value.kind === 'list')) return true;
   const names = listNames(entry);
-  const others = names.filter((name) => !isInstalled(finder, entry, name));
-  return others.length < names.length && others.every((name) => qualifiedName.test(name));
+  const notInstalled = names.filter((name) => !isInstalled(finder, entry, name));
+  return (
+    notInstalled.length < names.length && notInstalled.every((name) => qualifiedName.test(name))
+  );
 }
 
 /** The names in the value of `roles`. */
@@ -115,6 +120,7 @@ function listNames({ value }: Entry): readonly string[] {
   return itemsOf(value).map((node) => nameOfRoleEntry(node) ?? '');
 }
 
+/** Whether a playbook in the file of the entry would find a role of this name. */
 function isInstalled(
   { files: { system }, openFolder }: RoleFinder,
   { source }: Entry,

@@ -1,7 +1,11 @@
 /**
- * Reads the plays of a playbook in the order in which they run, following `import_playbook`. An import that cannot be
- * followed, and a play without `hosts`, are skipped. Each is recorded in `ProjectFiles` as a *gap*: something that
- * could not be read.
+ * Lists the plays of a playbook in the order in which they run, following `import_playbook`:
+ *
+ *     - import_playbook: db.yml    # the plays of `db.yml` come first
+ *     - hosts: web
+ *
+ * An import that cannot be followed, and a play without `hosts`, are skipped. `files.note` records each as a *gap*:
+ * something that could not be read.
  */
 import { join, resolve } from 'node:path';
 import { memo } from '../../base/data/memo.js';
@@ -57,15 +61,16 @@ export function playReader(
     const run = {
       atLoad: enclosing,
       atEnd: enclosing,
+      // Ansible also finds the collections beside the playbook that is run.
       start: hasCollections ? folder.path : undefined,
     };
-    const first = read(path, [], run);
+    const firstReading = read(path, [], run);
     // If an import has changed the default collection, `atEnd` was wrong, and the plays are read again with the final
     // value.
     const { paths, plays } =
-      first.defaultCollection === enclosing
-        ? first
-        : read(path, [], { ...run, atEnd: first.defaultCollection });
+      firstReading.defaultCollection === enclosing
+        ? firstReading
+        : read(path, [], { ...run, atEnd: firstReading.defaultCollection });
     return {
       paths: [...paths],
       plays: plays.map(({ play }) => play),
@@ -83,33 +88,35 @@ function importReader(
   folderOf: FolderOpener,
 ): (path: string, importVars: readonly MapNode[], run: RunCollections) => ReadPlays {
   const { system } = files;
-  const results = new Map<PlaybookFolder, Map<string, ReadPlays>>();
+  const cache = new Map<PlaybookFolder, Map<string, ReadPlays>>();
+  // The playbooks that are being read, from the outermost to the current one.
   const importing = new Set<string>();
   const follow = importFollower(files, importing);
   const read = (path: string, importVars: readonly MapNode[], run: RunCollections): ReadPlays => {
     const varsKey = importVars.map(keyOfSpan);
-    const ofFolder = memo(results, folderOf(path, run), () => new Map<string, ReadPlays>());
+    const ofFolder = memo(cache, folderOf(path, run), () => new Map<string, ReadPlays>());
     return memo(ofFolder, [system.realPath(path), ...varsKey].join('\n'), () => {
       importing.add(system.realPath(path));
       let defaultCollection = run.atLoad;
       const paths = new Set([path]);
       const plays = listEntries(files, path).flatMap((node): readonly ImportedPlay[] => {
         const folder = folderOf(path, { ...run, atLoad: defaultCollection });
-        const target = node.entries.find(
+        const importEntry = node.entries.find(
           (entry) => shortPluginName(entry.key) === 'import_playbook',
         );
         const name = stringAt(node, 'name');
-        if (target === undefined)
+        if (importEntry === undefined)
           return nodeAt(node, 'hosts') === undefined
             ? []
             : [{ play: { name, node, folder, importVars }, imports: [] }];
         const vars = [...mapsOf(nodeAt(node, 'vars')), ...importVars];
-        const next = follow(target.value, folder, vars);
-        if (next === undefined) return [];
-        const atLoad = findCollectionAround(system, folder, next) ?? defaultCollection;
-        const imported = read(next, vars, { ...run, atLoad });
+        const importedPath = follow(importEntry.value, folder, vars);
+        if (importedPath === undefined) return [];
+        // A playbook of a collection makes that collection the default, also for the plays after the import.
+        const atLoad = findCollectionAround(system, folder, importedPath) ?? defaultCollection;
+        const imported = read(importedPath, vars, { ...run, atLoad });
         defaultCollection = imported.defaultCollection;
-        for (const other of imported.paths) paths.add(other);
+        for (const innerPath of imported.paths) paths.add(innerPath);
         const keywords = keywordsOf(node);
         return imported.plays.map(({ play, imports }) => ({
           play,
@@ -143,12 +150,16 @@ function listEntries(files: ProjectFiles, path: string): readonly MapNode[] {
   return entries;
 }
 
-/** Returns a function that gives the path of an import, unless it must not be followed. `importing` has the playbooks around it. */
+/**
+ * Returns a function that gives the path of an import. It gives undefined for a missing playbook, a cycle, or too many
+ * imports. `importing` has the playbooks around the import.
+ */
 function importFollower(
   files: ProjectFiles,
   importing: ReadonlySet<string>,
 ): (target: Node, folder: PlaybookFolder, vars: readonly MapNode[]) => string | undefined {
   const { system } = files;
+  // An import with `vars` is read anew for each set of variables, so the number of such imports is limited.
   let importsWithVars = 0;
   return (target, folder, vars) => {
     const path = locatePlaybook(files, target, folder, vars);
@@ -200,20 +211,21 @@ export function locatePlaybook(
   folder: PlaybookFolder,
   vars: readonly MapNode[],
 ): string | undefined {
-  // Older versions accept parameters after the name.
+  // Older versions accept parameters after the name, as in `db.yml port=80`.
   const written =
     textOf(target)
       ?.trim()
       .replace(/(\.ya?ml) .*$/s, '$1') ?? '';
   const name = resolveOnLoading(written, target, { files, folder }, () => vars);
-  const plain = resolve(folder.path, name);
+  const localPath = resolve(folder.path, name);
   const path =
-    findCollectionPlaybook(files.system, folder, name) ?? (files.isFile(plain) ? plain : undefined);
+    findCollectionPlaybook(files.system, folder, name) ??
+    (files.isFile(localPath) ? localPath : undefined);
   const playbook = { name: written, span: target, noun: 'playbook' } as const;
   if (isTemplated(name)) noteUnfound(files, 'templated', playbook);
   else if (path === undefined) {
     const reason = /\.ya?ml$/.test(name) ? 'does not exist' : 'is not installed';
-    if (!notePlaybookInSubmodule(files, folder, { ...playbook, path: plain }))
+    if (!notePlaybookInSubmodule(files, folder, { ...playbook, path: localPath }))
       files.note('missing-playbook', written, target, `the playbook \`${written}\` ${reason}`);
   } else if (!files.admits(path)) noteUnfound(files, 'outside', playbook);
   else return path;

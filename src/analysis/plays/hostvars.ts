@@ -1,6 +1,10 @@
 /**
- * What `hostvars[HOST]` has at a step of a play: the variables of the inventory, those that tasks have set on that host,
- * and `-e`. It has nothing of the play or its roles. Every command reads other hosts through this file.
+ * Says what `hostvars[HOST]` holds at a *step*, which is a task at its place in a play: the variables of the inventory,
+ * those that earlier tasks have set on that host, and `-e`. The variables of the play and of its roles are not in it:
+ *
+ *     - hosts: db
+ *       vars: {user: app}                  # not in `hostvars.db1`
+ *       tasks: [{set_fact: {port: 81}}]    # `hostvars.db1.port` is 81 from here on
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Lookups } from '../playbooks/choices.js';
@@ -19,9 +23,10 @@ import { withoutConditions } from './state.js';
  */
 const maxReads = 100_000;
 
-/** What a template reads in `hostvars[host]`. */
+/** What a template reads in `hostvars[host]`. `reader` is the step with the template, and the host that runs it. */
 export function lookupsOfHost(reader: Viewpoint, host: string): Lookups {
   const { step } = reader;
+  // `keep` is a cache, so all hosts of the step draw on one budget.
   const budget = step.run.interpreter.keep(step, lookupsOfHost, () => ({ left: maxReads }));
   return {
     read: (name) =>
@@ -36,8 +41,8 @@ export function lookupsOfHost(reader: Viewpoint, host: string): Lookups {
 }
 
 /**
- * The value of `hostvars[host][name]` as it is written. `reader` is the step, and the host that runs it. Without that host,
- * the value holds for any.
+ * The value of `hostvars[host][name]`, with its templates not yet evaluated. If `reader` has no host, the value holds
+ * for any host that runs the step.
  */
 export function readOfHost(
   reader: Pick<Viewpoint, 'step'> & Partial<Viewpoint>,
@@ -46,15 +51,16 @@ export function readOfHost(
 ): Value {
   const { step } = reader;
   const { apart, ask } = step.run.interpreter.sharing;
-  // Alike hosts share results (`by-host.ts`). `apart` keeps the questions about `host` from counting as ones about the
-  // reader.
+  // A result is computed once for all readers that give the same answers to `ask` (`by-host.ts`). `apart` keeps the
+  // questions about `host` from counting as questions about the reader. `readRanks` picks the winner
+  // among the sources of variables that `inHostvars` lists.
   const value = apart(() =>
     mayRace(step, host, name)
       ? unknownValue('order', step.node)
       : readRanks(inHostvars, { step: fromOutside(step), host }, name),
   );
-  // A host that reads itself knows which conditions it has met, so it may know more. Asking whether it is that host ends
-  // the sharing with other readers, so that is asked only if the value is not known.
+  // A host that reads itself knows which conditions it has met, so it may know more. A result that depends on who
+  // the reader is cannot be shared with other readers, so this is asked only if the value is not known.
   const readsItself =
     value.kind !== 'known' &&
     reader.host !== undefined &&
@@ -62,7 +68,7 @@ export function readOfHost(
   return readsItself ? readRanks(inHostvars, { ...reader, host }, name) : value;
 }
 
-/** Of Ansible's own variables, `hostvars` lacks those of the play and the role. */
+/** One of Ansible's own variables, such as `inventory_dir`. `hostvars` lacks those of the play and the role. */
 export function readMagicOfHost(step: Step, host: string, name: string): Value | undefined {
   if (!isInHostvars(name)) return undefined;
   return step.run.interpreter.sharing.apart(() =>
@@ -73,16 +79,20 @@ export function readMagicOfHost(step: Step, host: string, name: string): Value |
 /** The step as another host sees it. That the reader has got into a block does not mean that the other host has. */
 export const fromOutside = oncePerObject(withoutConditions);
 
-/** The tasks of the playbook that may set a variable on any host. */
+/** The tasks that may set a variable on any host: `add_host`, `include_vars`, `set_fact` and `register`. */
 export function listWritesOf({ run: { state } }: Step, name: string): readonly Write<unknown>[] {
   return [state.added, state.loaded, state.facts].flatMap((log): readonly Write<unknown>[] =>
     log.find([name]),
   );
 }
 
-/** Whether it is open if the other host has already run a task that sets the name, as with `serial` or `strategy: free`. */
+/**
+ * Whether only a run decides if the other host has already run a task that sets the name, as with `serial` or
+ * `strategy: free`.
+ */
 function mayRace(step: Step, host: string, name: string): boolean {
-  // The outermost part of the run around the step in which hosts may be at different tasks.
+  // A stretch is a play or one iteration of an include, as a range of step numbers (`time`). This finds the outermost
+  // one around the step in which hosts may be at different tasks.
   const stretch = step.scope.conditions.find(
     (condition) => condition.stretch?.isInStep === false,
   )?.stretch;
@@ -93,6 +103,7 @@ function mayRace(step: Step, host: string, name: string): boolean {
     stretch.wasReadEarly = true;
     return true;
   }
+  // A task with `isShared`, such as one with `delegate_facts`, also sets variables of hosts outside the play.
   return listWritesOf(step, name).some(
     ({ step: { time }, isShared }) =>
       time >= stretch.start &&

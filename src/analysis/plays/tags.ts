@@ -1,4 +1,7 @@
-/** The tags of a task, and whether `--tags` and `--skip-tags` select it. */
+/**
+ * The tags of a task, and whether `--tags` and `--skip-tags` select it. A task with `tags: tls` in a play with
+ * `tags: web` has both tags, so `--tags web` runs it, unless `--skip-tags tls` is given too.
+ */
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { itemsOf, textOf } from '../playbooks/fields.js';
@@ -10,10 +13,14 @@ import { variablesAt } from './read.js';
 import type { RunFlags, Step } from './trace.js';
 import { mayImport } from '../playbooks/tasks.js';
 
-/** The tags of a step, with those that it inherits. One that cannot be evaluated stays a template. */
+/**
+ * The tags of a step, which is a task or the start of a play, role or file. They include the inherited ones, and are
+ * cached. A tag that cannot be evaluated stays a template.
+ */
 export function listTags(step: Step): readonly string[] {
   return step.run.interpreter.keep(step, listTags, () => {
     const owners = [
+      // The play, and the roles, imports and blocks around the step.
       ...step.scope.keywords,
       ...listOldIncludes(step),
       ...(step.task ? [step.node] : []),
@@ -23,8 +30,8 @@ export function listTags(step: Step): readonly string[] {
 }
 
 /**
- * The `tags` of a task, block or play. Only a literal text is split at commas. Templates are evaluated without a host. A
- * number gets a suffix, since it matches no flag.
+ * The `tags` of a task, block or play. Only a literal text is split at commas. Templates are evaluated without a host.
+ * Ansible does not match `tags: [1]` with `--tags 1`, so a tag that is no string gets a suffix.
  */
 export function readTags(step: Step, owner: Node): readonly string[] {
   const written = nodeAt(owner, 'tags');
@@ -44,8 +51,8 @@ export function readTags(step: Step, owner: Node): readonly string[] {
 }
 
 /**
- * Whether the command line runs a step. Without a command line, every step counts. Tags never apply to handlers, nor to an
- * import itself.
+ * Whether the command line runs a step. Without a command line, every step counts. Tags never apply to handlers, nor to
+ * an import itself.
  */
 export function isSelected(step: Step): Verdict {
   const { flags } = step.run.interpreter;
@@ -58,17 +65,22 @@ export function isSelected(step: Step): Verdict {
   return findRefusal(flags, tags) === undefined ? 'yes' : 'no';
 }
 
-/** The flag that leaves out a task with these tags, if any does. */
+/**
+ * The flag that leaves out a task with these tags, if any does. It follows Ansible's rules for the special names
+ * `always`, `never`, `all`, `tagged` and `untagged`. Without `--tags`, `wanted` is `['all']`.
+ */
 export function findRefusal(
-  { tags: only, skipTags }: Pick<RunFlags, 'tags' | 'skipTags'>,
+  { tags: wanted, skipTags }: Pick<RunFlags, 'tags' | 'skipTags'>,
   given: readonly string[],
 ): '--tags' | '--skip-tags' | undefined {
   const tags = given.length === 0 ? ['untagged'] : given;
   const isTagged = tags.some((tag) => tag !== 'untagged');
   const isNamedIn = (names: readonly string[]): boolean => tags.some((tag) => names.includes(tag));
-  const isImplied = only.includes('all') || (isTagged && only.includes('tagged'));
-  if (!tags.includes('always') && !isNamedIn(only) && (!isImplied || tags.includes('never')))
+  const isImplied = wanted.includes('all') || (isTagged && wanted.includes('tagged'));
+  // A task runs if it has `always` or a wanted tag. `all` and `tagged` imply it too, unless it has `never`.
+  if (!tags.includes('always') && !isNamedIn(wanted) && (!isImplied || tags.includes('never')))
     return '--tags';
+  // `--skip-tags all` spares a task with `always`, unless that tag is skipped too.
   const isSkipped = skipTags.includes('all')
     ? !tags.includes('always') || skipTags.includes('always')
     : isNamedIn(skipTags) || (isTagged && skipTags.includes('tagged'));

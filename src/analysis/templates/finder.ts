@@ -1,12 +1,15 @@
 /**
- * Lets lookups such as `lookup('file', 'motd')` find files as the task around them would. Each search is recorded in
- * the frame of the template that makes it, since the same template may find another file in another role.
+ * Lets lookups such as `lookup('file', 'motd')` find files as the task around them would. The same template may find
+ * another `motd` in another role, so each search is noted in the template's *frame*, the record of its evaluation.
  */
 import type { Finder } from '../../formats/jinja/template-files.js';
 import { type Frame, innermost, addInput } from './frames.js';
 import type { TemplateScope } from './scopes.js';
 
-/** Undefined if the scope is not that of a task. */
+/**
+ * Wraps the finder that the variables of a scope provide. `stack` has the frames of the templates that are being
+ * evaluated. Undefined if the scope has no finder, as outside a play.
+ */
 export function finderOf(
   stack: readonly Frame[],
   { variables: { openFinder } }: TemplateScope,
@@ -15,6 +18,7 @@ export function finderOf(
 
   const open = (): Finder => {
     innermost(stack).hasSearched = true;
+    // The finder reports what it reads, and the result of the template then depends on that.
     return openFinder((inputs) => {
       addInput(innermost(stack), inputs);
     });
@@ -23,7 +27,9 @@ export function finderOf(
     list: (plugin, term) => open().list(plugin, term),
     load(use, name) {
       const file = open().load(use, name);
-      // Up to 2.18, the lookup turns a result that looks like JSON into a map or list.
+      // Up to ansible-core 2.18, this lookup turns a result that looks like JSON into a map or list. So if the file
+      // starts with `[`, or with a `{` that opens no Jinja tag, the frame notes that an old version may give another
+      // result.
       if (use === 'template')
         innermost(stack).readsDiffering ||= /^\s*(?:\[|\{(?![{%#]))/.test(file?.text ?? '');
       return file;

@@ -1,7 +1,10 @@
 /**
- * Resolves the names in a template. A *scope* is one host as a task or `hostvars` sees it: its variables, the facts
- * that the user has given, and Ansible's magic variables, such as `groups`. Each lookup is recorded in the frame of the
- * template that makes it (`frames.ts`).
+ * Finds the value of each name that a template reads. In `{{ port }} {{ groups.web }} {{ ansible_os_family }}`, the
+ * first is a variable of the host, the second is a magic variable of Ansible, and the third is a fact. Unless the user
+ * has given that fact, only a run knows it, and the evaluation ends as unknown (`stopAt`).
+ *
+ * Names are looked up in a *scope*: one host, as a task or `hostvars` sees it. What a lookup finds is recorded in the
+ * *frame*, which is the record of the template that is being evaluated.
  */
 import { memo, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import type { Node, StringNode } from '../../formats/yaml/node.js';
@@ -61,7 +64,10 @@ export interface Scopes {
   readonly openScope: (host: string, variables: HostVariables) => TemplateScope;
   /** The scope of `hostvars[host]`. With `reader`, it includes what tasks have set before the task of that scope. */
   readonly scopeInHostvars: (host: string, reader?: TemplateScope) => TemplateScope;
-  /** The value of a name. Call it only during an evaluation. `embedded` takes the place of the host's variable. */
+  /**
+   * The value of a name. Call it only during an evaluation. If `embedded` is given, the lookup is recorded as usual,
+   * but gives that value.
+   */
   readonly lookUp: (scope: TemplateScope, name: string, embedded?: Node) => Raw | undefined;
 }
 
@@ -77,9 +83,13 @@ export interface Trial {
 
 /** What the evaluator provides. */
 interface EvaluatorHooks {
+  /** The frame of the template that is being evaluated. */
   readonly current: () => Frame;
+  /** Turns a YAML value into one of the Jinja engine (`Raw`). */
   readonly convert: Converter;
+  /** Counts work against the limit of an evaluation. */
   readonly spend: (steps: number) => void;
+  /** Evaluates a variable that is a template. */
   readonly resolve: (scope: TemplateScope, node: StringNode, path: Path) => Value;
   /** Undefined in the evaluator that makes the trials. */
   readonly trial: Trial | undefined;
@@ -111,6 +121,7 @@ export function createScopes(inventory: TemplateInventory, hooks: EvaluatorHooks
     };
     return scope;
   };
+  // Builds `hostvars`: a scope for each host, and the dict through which templates read these scopes.
   const openHostvars = oncePerObject(({ variablesOf, members }: OtherVariables) => {
     const scopeOf = oncePerKey((host): TemplateScope => open(host, variablesOf(host), false));
     const entryOf = (host: string): Raw => allVariables(context, scopeOf(host));
@@ -148,12 +159,13 @@ export function createScopes(inventory: TemplateInventory, hooks: EvaluatorHooks
 
 /** The value of a magic variable. Undefined for any other name, and if a variable of the user replaces it. */
 function findMagic(context: ScopeContext, scope: TemplateScope, name: string): Raw | undefined {
-  const given = scope.variables.getMagic?.(name);
-  if (given !== undefined) return context.convert(given, [name], scope);
+  const fromCaller = scope.variables.getMagic?.(name);
+  if (fromCaller !== undefined) return context.convert(fromCaller, [name], scope);
   if (name === 'groups' || name === 'group_names')
     addNotes(context.current(), scope.variables.listNotes?.(name) ?? []);
   if (name === 'groups') return context.groupsOf(scope);
   if (scope.isTask && (name === 'hostvars' || name === 'vars')) {
+    // The Python types of these two are not modelled.
     context.current().hasOpaqueType = true;
     return name === 'vars' ? allVariables(context, scope) : context.hostvarsOf(scope);
   }
@@ -181,12 +193,13 @@ function findGivenFact(context: ScopeContext, scope: TemplateScope, name: string
 
 /**
  * Whether a template gets Ansible's value of a name, whatever the host's variables say. `isSetOnTop(name, place)` says
- * whether Ansible sets it above all variables there. A role has the most such names, then a task, then `hostvars`.
+ * whether Ansible sets the name above all variables in that place: `groups` everywhere, `play_hosts` in any task, and
+ * `role_name` only in a role. So `role` covers all such names.
  */
 export function isMagic({ isTask, variables }: TemplateScope, name: string): boolean {
   if (!isOwnName(name)) return false;
-  // The project can replace only the few names that are on top nowhere, such as `inventory_hostname`.
   if (isSetOnTop(name, 'role')) return isSetOnTop(name, isTask ? 'task' : 'hostvars');
+  // The project can replace the few names that are on top nowhere, such as `inventory_hostname`.
   return variables.replacesMagic?.(name) !== true;
 }
 
@@ -199,8 +212,8 @@ export function findHidden({ variables }: TemplateScope, name: string): Node | u
 
 /**
  * The value of a name, or undefined if it is not set. The first source that has it wins: the caller's `getRaw`, a given
- * fact, a magic variable, the host's variable, and a default of Ansible. With `isEager`, a variable that is a template is
- * evaluated at once. Otherwise, it stays a placeholder until it is read.
+ * fact, a magic variable, the host's variable, and a default of Ansible. With `isEager`, a variable that is a template
+ * is evaluated at once. Otherwise, it stays a placeholder until it is read.
  */
 function find(
   context: ScopeContext,
@@ -209,10 +222,10 @@ function find(
   isEager: boolean,
 ): Raw | undefined {
   // Null is a value here, so `??` would be wrong.
-  const raw = scope.variables.getRaw?.(name);
-  const given = raw === undefined ? findGivenFact(context, scope, name) : raw;
-  const magic = given === undefined ? findMagic(context, scope, name) : given;
-  if (magic !== undefined) return magic;
+  let overriding = scope.variables.getRaw?.(name);
+  if (overriding === undefined) overriding = findGivenFact(context, scope, name);
+  if (overriding === undefined) overriding = findMagic(context, scope, name);
+  if (overriding !== undefined) return overriding;
   const frame = context.current();
   const { get, listNotes } = scope.variables;
   const node = isMagic(scope, name) ? undefined : get(name);
@@ -245,10 +258,11 @@ function noteReplacements(scope: TemplateScope, name: string, frame: Frame): voi
 
 /** The value of a name that the host lacks. Ends the evaluation if only a run has it. */
 function findUnset(scope: TemplateScope, name: string, frame: Frame): string | undefined {
-  // We generate a template for the path of the ssh socket of a jump host. Ansible evaluates it for the connection,
-  // before it fills in the connection variables that a host lacks.
-  const variable = String(frame.path[0]);
-  const isForSocket = isSocketVariable(variable) && isDerivedPath(scope.variables.get(variable));
+  // For a jump host, this tool generates a template for the path of the ssh socket. Ansible evaluates that template
+  // before it fills in the connection variables that a host lacks, so these are undefined there.
+  const evaluatedName = String(frame.path[0]);
+  const isForSocket =
+    isSocketVariable(evaluatedName) && isDerivedPath(scope.variables.get(evaluatedName));
   if (isForSocket && isConnectionVariable(name)) return undefined;
   const value = describeUnset(scope, name);
   // An object is an obstacle, the reason why only a run has the value.
@@ -258,7 +272,10 @@ function findUnset(scope: TemplateScope, name: string, frame: Frame): string | u
   return value;
 }
 
-/** What a name that is not among a host's variables gives: a default of Ansible, an obstacle, or nothing. */
+/**
+ * What a name that is not among a host's variables gives: a default of Ansible, an `Obstacle` that says why only a run
+ * has the value, or undefined if a run lacks it too.
+ */
 export function describeUnset(
   { host, variables, isTask, fromSettings, injectsFacts }: TemplateScope,
   name: string,
@@ -273,11 +290,12 @@ export function describeUnset(
       message: `\`${name}\` is set by Ansible while a play runs, whatever the project says`,
       subject: name,
     };
-  const key = fromSettings?.get(name);
-  if (key !== undefined && !hasAlias(name, variables))
+  // `hasAlias` is true if the host has the value under another name, such as `ansible_ssh_user` for `ansible_user`.
+  const settingKey = fromSettings?.get(name);
+  if (settingKey !== undefined && !hasAlias(name, variables))
     return {
       kind: 'run-time',
-      message: `\`${name}\` is only set while a play runs, by default from the setting \`${key}\``,
+      message: `\`${name}\` is only set while a play runs, by default from the setting \`${settingKey}\``,
     };
   return isTask && name === 'ansible_host' && !hasAlias(name, variables)
     ? host

@@ -39,23 +39,24 @@ export interface PlayNotes {
 
 type NoteFinder = (name: string) => readonly ResultNote[];
 
+/** The kinds of definitions that tasks make, and that `hostvars` therefore has. */
 const ofTasks = /^(?:set_fact|register|include_vars|add_host)$/;
 
-/** `openPlays` is called when the first note is asked for. */
+/** `shown` has the hosts in question. `openPlays` is called when the first note is asked for. */
 export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory): PlayNotes {
   const hosts = shown.hosts.map(({ host }) => host.name);
-  const applying = once(() =>
+  const applyingPlays = once(() =>
     openPlays()
       .listPlanned()
       .filter((planned) => hosts.some((host) => appliesTo(planned, host) !== 'no')),
   );
-  const runs = once(() => applying().map((planned) => planned.run()));
-  const gaps = once(() =>
+  const runs = once(() => applyingPlays().map((planned) => planned.run()));
+  const gapNotes = once(() =>
     noteGaps([
       ...new Set(runs().flatMap((run) => hosts.flatMap((host) => listOwnGaps(run, host)))),
     ]),
   );
-  const inFolders = once(() => listFolderLayers(openPlays(), applying(), shown));
+  const filesBesidePlaybooks = once(() => listFolderLayers(openPlays(), applyingPlays(), shown));
   const findPlaySetters = once(() => openSetters(runs(), hosts));
   const groupNotes = once((): readonly ResultNote[] => {
     const spans = listCreated(openPlays().project).map(({ span }) => span);
@@ -63,7 +64,7 @@ export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory
       ? []
       : [{ kind: 'run-time', text: `a play changes the groups (${placesOf(spans)})` }];
   });
-  // Caches the notes by name. The two variables about groups get the note on `group_by` and `add_host` instead.
+  // Caches the notes by name. `groups` and `group_names` get the note on `group_by` and `add_host` instead.
   const perName = (find: NoteFinder): NoteFinder => {
     const notesOn = oncePerKey(find);
     return (name) => (name === 'groups' || name === 'group_names' ? groupNotes() : notesOn(name));
@@ -71,14 +72,17 @@ export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory
   const inAnyPlay = (withDefaults: boolean): NoteFinder =>
     perName((name) => {
       const setters = findPlaySetters()(name, withDefaults);
-      const spans = [...inFolders().flatMap((vars) => nodeAt(vars, name) ?? []), ...setters.spans];
-      return [...noteSetters(name, spans, setters.gaps), ...gaps()];
+      const spans = [
+        ...filesBesidePlaybooks().flatMap((vars) => nodeAt(vars, name) ?? []),
+        ...setters.spans,
+      ];
+      return [...noteSetters(name, spans, setters.gaps), ...gapNotes()];
     });
   // The defaults of roles lose to any value of the inventory, so they count only for a variable that it does not set.
-  const ofUnset = inAnyPlay(true);
-  const ofSet = inAnyPlay(false);
+  const notesIfUnset = inAnyPlay(true);
+  const notesIfSet = inAnyPlay(false);
   return {
-    inAnyPlay: (name, value) => (value === undefined ? ofUnset(name) : ofSet(name)),
+    inAnyPlay: (name, value) => (value === undefined ? notesIfUnset(name) : notesIfSet(name)),
     inPlay: (findUncertainty) =>
       perName((name) => {
         const uncertainty = findUncertainty(name);
@@ -93,6 +97,7 @@ export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory
   };
 }
 
+/** The notes on the tasks anywhere in the project that may set the variable. */
 function noteAllTasks(project: Project, name: string): readonly ResultNote[] {
   const { definitions, gaps } = findDefinitions(project, name);
   const spans = definitions.flatMap(({ kind, span, value }) =>
@@ -113,23 +118,27 @@ function isRunByTasks(project: Project, { span: { source } }: Gap): boolean {
   );
 }
 
-/** The `group_vars` and `host_vars` that the plays add to those of the hosts. */
+/** The files of `group_vars` and `host_vars` that the hosts get only because they lie beside a playbook. */
 function listFolderLayers(
   plays: Plays,
   applying: readonly PlannedPlay[],
   { hosts }: ResolvedInventory,
 ): readonly MapNode[] {
-  const filesByPath = (all: readonly ResolvedHost[]): ReadonlyMap<string, MapNode> =>
+  const filesByPath = (someHosts: readonly ResolvedHost[]): ReadonlyMap<string, MapNode> =>
     new Map(
-      listAllFiles(all).map(({ vars }) => [
+      listAllFiles(someHosts).map(({ vars }) => [
         plays.inventory.files.system.realPath(vars.source.path),
         vars,
       ]),
     );
   const inInventory = filesByPath(hosts);
   return lastOfEach(applying, ({ play }) => play.folder.path).flatMap((planned) => {
-    const seen = plays.view(openingOf(planned), hosts, { playLayers: () => undefined }).value.hosts;
-    return [...filesByPath(seen)].flatMap(([path, vars]) => (inInventory.has(path) ? [] : vars));
+    // The hosts as a play in this folder sees them, without the variables of the play itself.
+    const hostsInPlay = plays.view(openingOf(planned), hosts, { playLayers: () => undefined }).value
+      .hosts;
+    return [...filesByPath(hostsInPlay)].flatMap(([path, vars]) =>
+      inInventory.has(path) ? [] : vars,
+    );
   });
 }
 

@@ -1,9 +1,12 @@
 /**
- * The arguments and choices that builtin modules have lost, each with what has replaced it, or with an empty text.
- * A word of the oldest table that the newest lacks counts as removed too, and needs a row only for its replacement.
+ * The arguments and choices that builtin modules no longer accept, and what to write instead. `apt: state=installed` is
+ * now `state=present`.
+ *
+ * A word also counts as removed if the table of the oldest ansible-core (`core-words.ts`) has it, and that of the
+ * newest does not. Such a word needs a row here only to name its replacement.
  */
 
-/** The keys are `MODULE ARGUMENT`, or `MODULE ARGUMENT=CHOICE`. */
+/** Maps `MODULE ARGUMENT` or `MODULE ARGUMENT=CHOICE` to the replacement, which is empty if there is none. */
 export const removedWords: ReadonlyMap<string, string> = new Map([
   ['apt state=installed', 'present'],
   ['apt state=removed', 'absent'],

@@ -29,7 +29,7 @@ const typeNames: Partial<Record<PossibleType['type'], string>> = {
 
 /**
  * `broken` are the types other than a boolean that the condition may give. `mayWork` is true if it can also give a
- * boolean, as `enabled and name | length` does while `enabled` is false. Undefined if none of the types counts.
+ * boolean, as `enabled and name | length` does while `enabled` is false. Undefined if none of the types is reported.
  */
 export function reportWrongType(
   node: Node,
@@ -37,12 +37,13 @@ export function reportWrongType(
   broken: readonly PossibleType[],
   mayWork: boolean,
 ): RuleFinding | undefined {
-  // A type does not count if another definition may always override its value (`mayLose`). It is not certain if it needs
-  // a value that the project does not have (`isDoubtful`). Without a certain type, the finding is a hint.
-  const counting = broken.filter(({ mayLose }) => mayLose !== true);
-  const certain = counting.filter(({ isDoubtful }) => isDoubtful !== true);
-  // The message is about one type: a mistake if there is one, else a type that the project's values lead to.
-  const cause = certain.find(({ mistake }) => mistake) ?? certain[0] ?? counting[0];
+  // A type with `mayLose` comes from a value that another definition may always override, so it is not reported.
+  const reportable = broken.filter(({ mayLose }) => mayLose !== true);
+  // A type with `isDoubtful` needs a value that the project does not have. If all types do, the finding is a hint.
+  const certain = reportable.filter(({ isDoubtful }) => isDoubtful !== true);
+  // The message is about one type, preferably one with a `mistake`: a condition that is always true by accident, as
+  // the string `'false'` is.
+  const cause = certain.find(({ mistake }) => mistake) ?? certain[0] ?? reportable[0];
   if (cause === undefined) return undefined;
   const { type, from, mistake, onlyIf } = cause;
   const origin = from && `\`${from.name}\` (${lineOf(from.span)})`;
@@ -60,13 +61,15 @@ export function reportWrongType(
       explainedBy: from ? [diagnostic('lint/false-as-string', from.span, '')] : [],
     };
   }
+  // `isResult` marks the whole result of a task, as in `when: probe` for `when: probe.changed`.
   if (certain.length > 0 && broken.every(({ isResult }) => isResult))
     return { diagnostic: reportResult(node, keyword, origin) };
   const what = `${typeNames[type] ?? ''}${origin === undefined ? '' : ` from ${origin}`}`;
-  // `onlyIf` is set for the left side of `and` or `or`, which is the result only if it is empty, or only if it is not.
-  const when = onlyIf && ` ${onlyIf === 'empty' ? 'if' : 'unless'} that is empty or 0`;
-  const verb = type === 'none' || (mayWork && when === undefined) ? 'can give' : 'gives';
-  const message = `this condition ${verb} ${what}${when ?? ''}, but ansible-core 2.19 and later require a boolean`;
+  // `onlyIf` is set for the left side of `and` or `or`. `a and b` gives `a` only if that is empty, and `a or b` only if
+  // it is not.
+  const proviso = onlyIf && ` ${onlyIf === 'empty' ? 'if' : 'unless'} that is empty or 0`;
+  const verb = type === 'none' || (mayWork && proviso === undefined) ? 'can give' : 'gives';
+  const message = `this condition ${verb} ${what}${proviso ?? ''}, but ansible-core 2.19 and later require a boolean`;
   const finding = diagnostic('lint/broken-condition', node, message, {
     help: advise(node, broken),
   });
@@ -123,6 +126,7 @@ function advise(node: Node, broken: readonly PossibleType[]): Advice | string {
   if (broken.some(({ mistake, wasConverted }) => mistake !== undefined || wasConverted === true))
     return 'compare the value, as in `X | int > 0` or `X | length > 0`, or use `| bool` for a word such as `true`';
   const written = textAt(node).trimEnd();
+  // Splits off the quotes of YAML, so that `"a or b"` becomes `"(a or b) is truthy"`.
   const [, quote = '', inner = ''] = /^(["']?)(.*)\1$/.exec(written) ?? [];
   // A block scalar, or one of several lines, becomes one quoted line.
   const replacement =

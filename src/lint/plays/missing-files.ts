@@ -62,14 +62,17 @@ export function findMissingFiles(code: LintedCode): readonly RuleFinding[] {
 }
 
 /**
- * Whether a play certainly fails without the file. It need not if the task has a condition, since whoever makes that
- * true may supply the file. Nor need it in a role that no playbook uses, whose unknown caller may supply it.
+ * Whether a play certainly fails without the file. `owner` is the task or import that names it. The failure is not
+ * certain if the task has a condition, since whoever makes that true may supply the file. Nor is it certain in a role
+ * that no playbook uses, whose unknown caller may supply the file.
  */
 function isNeeded(project: Project, { subfolder, owner }: NamedFile): boolean {
+  // A missing playbook always fails, unless the file that imports it looks like a test or a sample.
   if (subfolder === '') return !mayBeNeverLoaded(project, owner.source.path);
   // Ansible loads an import with its playbook, whatever its conditions are.
   const isImport = ({ task }: Step): boolean => task !== undefined && importsTasks(task);
-  // A step is the task as a play comes to it. A play with a `service` is made up, for a service or for an unused role.
+  // A step is the task at its place in one play. A play with a `service` is not written in a playbook: this tool makes
+  // it up, for a service of a typed inventory or for an unused role.
   const needsFile = (step: Step): boolean =>
     step.play.service === undefined &&
     isLoaded(step) &&
@@ -88,6 +91,7 @@ function findNamedFile(task: Task): NamedFile | readonly NamedFile[] {
   if (subfolder === undefined || mayBeAbsent(task)) return [];
   const hasSrc = action === 'template' || action === 'copy';
   const value = nodeAt(args, hasSrc ? 'src' : 'file');
+  // The operand is the free form, as in `include_tasks: db.yml`.
   const name = textOf(value) ?? (hasSrc ? undefined : operand);
   const span = value ?? node.entries.find(({ key }) => key.endsWith(action))?.value ?? node;
   return name === undefined ? [] : { name, subfolder, span, owner: node };
@@ -105,7 +109,7 @@ function report(project: Project, named: NamedFile): RuleFinding {
   const misplaced = reportMisplaced(project, named, place);
   if (misplaced !== undefined) return misplaced;
   const folder = dirname(listCandidates(project, named)[0] ?? '');
-  const beside = memo(namesByFolder(files), `${folder}\n${dirname(name)}`, () =>
+  const namesBeside = memo(namesByFolder(files), `${folder}\n${dirname(name)}`, () =>
     files.listNames(folder).map((entry) => join(dirname(name), entry)),
   );
   const finding = diagnostic(
@@ -114,15 +118,18 @@ function report(project: Project, named: NamedFile): RuleFinding {
     `the ${nouns[subfolder]} \`${name}\` does not exist`,
     {
       help:
-        nearestName(name, beside, asWord) ??
+        nearestName(name, namesBeside, asWord) ??
         'correct the path; if the file is private or generated, add it to `.gitignore`',
     },
   );
   if (subfolder !== 'files') return { diagnostic: finding };
+  // The hint is dropped if `lint/misspelled-path` reports the same name.
   return { diagnostic: asHint(finding), ...yieldToSlip(span, name) };
 }
 
-/** Reports a template that lies in `files/` of its own role, or beside a playbook. One in another role may be unrelated. */
+/**
+ * Reports a template that lies in `files/` of its own role, or beside a playbook. One in another role may be unrelated.
+ */
 function reportMisplaced(project: Project, named: NamedFile, place: Span): RuleFinding | undefined {
   const { system } = project.files;
   const roleOf = (path: string): string | undefined => classifyPath(project, path).role;

@@ -29,7 +29,7 @@ export const unreadTester = oncePerObject((files: LintedFiles): VariableTest => 
         listLoadedFiles(project).flatMap(({ how, paths }) => (how === 'lookup' ? paths : [])),
       ),
   );
-  // Ansible itself may read a name with its prefix.
+  // Ansible itself may read any name that starts with `ansible_`.
   const isUnread = oncePerKey(
     (name) => !name.startsWith('ansible_') && !isUsed(project, name, files.sources),
   );
@@ -37,17 +37,21 @@ export const unreadTester = oncePerObject((files: LintedFiles): VariableTest => 
     isUnread(name) && !holdsAnchor(entry) && !lookedUp().has(realFileOf(project, entry));
 });
 
-/** Returns a function that says whether a host with a variable may run a role or task file that could not be read. */
+/**
+ * Returns a function that says whether a role or task file that could not be read may read a variable. For a variable
+ * of the inventory, a host that gets its `layer`, the map that sets it, must be in a play with such a role or file.
+ */
 export function missingReaderTester(
   project: Project,
   hosts: LintedHosts | undefined,
 ): (variable: Pick<Variable, 'layer'>) => boolean {
   const isAnyMissing = (): boolean => listMissing(project).length > 0;
-  // If the hosts of a variable are not all known, any missing role of the project counts. `any host` is a made-up name,
-  // so only an unread source that may add arbitrary hosts can provide it.
+  // If the hosts are not all known, any missing role of the project counts. `findUnread` names a source of the
+  // inventory that was not read and may define a host. Asking for the made-up name `any host` finds those that may
+  // define any.
   if (hosts === undefined || hosts.findUnread('host_vars', 'any host') !== undefined)
     return isAnyMissing;
-  const isOnIncompleteHost = oncePerObject((vars: MapNode) =>
+  const hasHostWithMissingCode = oncePerObject((vars: MapNode) =>
     hosts.views.all
       .flatMap((view) => view.listHosts())
       .some(
@@ -56,5 +60,6 @@ export function missingReaderTester(
           meetsMissingCode(playsOf(project, hosts), name),
       ),
   );
-  return ({ layer }) => (isOfInventory(layer) ? isOnIncompleteHost(layer.vars) : isAnyMissing());
+  return ({ layer }) =>
+    isOfInventory(layer) ? hasHostWithMissingCode(layer.vars) : isAnyMissing();
 }

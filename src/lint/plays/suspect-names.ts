@@ -1,6 +1,9 @@
 /**
- * A quick first pass for `never-set.ts`, which then checks each name closely. It lists the names that the Jinja of the
- * plays reads and that no file has as a key, if they are read like the result of a task or resemble a name that is set.
+ * Lists the names that the plays read, that nothing seems to set, and that look like mistakes. It is a quick first pass
+ * for `never-set.ts`, which then checks each name closely. A name that no file has as a key is a suspect in two cases:
+ *
+ *     when: probe.rc == 0       # it is read like the result of a task, but no task registers `probe`
+ *     port: "{{ db_prot }}"     # it resembles a name that is set, here `db_port`
  */
 import {
   collectFromExpressions,
@@ -45,6 +48,7 @@ export function listSuspects({ project, sources }: LintedFiles): readonly Suspec
     (name) => !isGiven(name) && !isModuleFact(name),
   );
   const results = new Set(reads.filter(({ isResult }) => isResult).map(({ name }) => name));
+  // `listNear` gives the names in `setNames` that resemble a name, each with the kind of the difference.
   const listNear = openNearNames(names, setNames);
   return names.flatMap((name) => {
     const isResult = results.has(name);
@@ -53,7 +57,10 @@ export function listSuspects({ project, sources }: LintedFiles): readonly Suspec
   });
 }
 
-/** The near names that differ by one edit or by case, and then the only one that has one more word. */
+/**
+ * The names that were probably meant. First come those that differ by a typo or by case. A name with one more word,
+ * such as `db_host_name` for `db_host`, follows if there is exactly one such name.
+ */
 function listSimilar(
   name: string,
   near: readonly NearName[],

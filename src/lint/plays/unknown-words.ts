@@ -41,28 +41,29 @@ export function findUnknownWords({ project, coreVersion }: LintedCode): readonly
 
 function checkTask(vocabulary: Vocabulary, list: TaskList, task: Task): readonly RuleFinding[] {
   const { project } = vocabulary;
-  const [module, secondModule] = task.node.entries.filter(({ key }) => !isTaskKeyword(key));
+  const [moduleEntry, secondModule] = task.node.entries.filter(({ key }) => !isTaskKeyword(key));
   const call = readCall(task.node);
   // `refused-files.ts` reports a task with two modules, and `include`.
   if (secondModule !== undefined || call.module === 'include' || !/^[\w.]+$/.test(call.module))
     return [];
   const entries = listArguments(task);
-  // The vocabulary has the modules, arguments and choices of the installed Ansible, and gives the words that it lacks. A
-  // word is spared if a `when` on the version keeps the task from the versions that lack it.
-  const words = checkCall(vocabulary, {
+  // The vocabulary has the modules, arguments and choices of the installed Ansible, and gives the words that it lacks.
+  // A word is spared if a `when` on the version keeps the task from the versions that lack it.
+  const wrongWords = checkCall(vocabulary, {
     module: call.writtenModule,
     args: { keys: [...entries.keys()], listValues: (key) => listLiterals(entries.get(key)?.value) },
     listSearched: () => listSearched(project, list, task),
     folder: project.plays[0]?.folder ?? project.openFolder(project.root),
   }).filter((wrong) => !isForOtherVersion(project, wrong, task.node));
-  if (words.length === 0) return [];
+  if (wrongWords.length === 0) return [];
   const action = nodeAt(task.node, 'action') ?? nodeAt(task.node, 'local_action');
-  const name = module ?? nodeAt(action, 'module') ?? action ?? task.node;
-  // Ansible looks for a module when it loads the task, whatever the task's keywords say.
+  const moduleSpan = moduleEntry ?? nodeAt(action, 'module') ?? action ?? task.node;
+  // Ansible looks for a module when it loads the task, so a wrong module fails any play that loads the task. A wrong
+  // argument fails only when the task runs, and the play may ignore that.
   const fails = ({ kind }: WrongWord): boolean =>
     kind === 'module' ? hasStep(project, task.node, isLoaded) : failsPlay(project, task.node);
-  return words.map((wrong) => ({
-    diagnostic: reportWrongWord(wrong, locateWord(wrong, name, entries)),
+  return wrongWords.map((wrong) => ({
+    diagnostic: reportWrongWord(wrong, locateWord(wrong, moduleSpan, entries)),
     isCertainFailure: isWrongInAllVersions(wrong) && fails(wrong),
   }));
 }
@@ -76,7 +77,7 @@ function listLiterals(value: Node | undefined): readonly Literal[] {
   });
 }
 
-/** The place of a wrong module, argument or choice. `name` is the key or the text that names the module. */
+/** The place of a wrong module, argument or choice. `name` is where the task names its module. */
 function locateWord(wrong: WrongWord, name: Span, entries: ReadonlyMap<string, Entry>): Span {
   if (wrong.kind !== 'argument' && wrong.kind !== 'choice') return narrow(name, '', wrong.word);
   const entry = entries.get(wrong.kind === 'choice' ? wrong.argument : wrong.word);
@@ -87,8 +88,12 @@ function locateWord(wrong: WrongWord, name: Span, entries: ReadonlyMap<string, E
   return isInLine ? narrow(entry, `${entry.key}=`, wrong.word) : entry.value;
 }
 
-/** The place of `word` between `lead` and `tail`, or the whole span if it is not written that way. */
+/**
+ * The place of `word` between `lead` and `tail`, or the whole span if it is not written that way. In
+ * `path=/srv state=folder`, the lead `state=` finds the word `folder`.
+ */
 function narrow(span: Span, lead: string, word: string, tail = ''): Span {
+  // The match must start after a blank or a quote. Both become spaces, and one is put in front.
   const spaced = ` ${textAt(span).replaceAll(/[\s"']/g, ' ')}`;
   const index = spaced.indexOf(` ${lead}${word}${tail}`);
   const start = span.start + index + lead.length;

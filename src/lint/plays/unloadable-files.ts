@@ -3,7 +3,8 @@
  * it, or if it lies where Ansible looks for such files. In the second case, tests, samples, skeletons for new roles and
  * the files that a task copies or renders are spared. Broken playbooks are left to `unread-parts.ts`.
  *
- * A *scope* is one use of a role, or the tasks of a play outside its roles.
+ * So a broken `roles/web/tasks/old.yml` counts even if no play loads it, while `roles/skeleton/tasks/main.yml` counts
+ * only if a play does.
  */
 import { basename, dirname, extname, join, normalize, resolve } from 'node:path';
 import { isNotForAnsible, openProjectText } from '../../analysis/vars-use/project-text.js';
@@ -39,6 +40,7 @@ export const listUnloadableFiles = oncePerObject(
       liesWhereLoaded(project, path),
     );
     for (const path of new Set([...loaded, ...inKnownFolders])) {
+      // `admits` is false for a file that may not be read, such as one outside the project.
       const fault = files.admits(path) ? findYamlFault(files.all, path) : undefined;
       if (fault === undefined || isThirdParty(project, path) || playbooks.has(realPath(path)))
         continue;
@@ -51,23 +53,25 @@ export const listUnloadableFiles = oncePerObject(
 
 /**
  * Whether a play loads the file at a real path: as a variables file, as a part of a role, or as a file of tasks. If the
- * play names it with a template, such as `{{ os }}.yml`, the file counts only if it lies where Ansible looks, and is not
- * like a test, a sample or a skeleton.
+ * play names it with a template, such as `{{ os }}.yml`, the file counts only if it lies where Ansible looks, and is
+ * not like a test, a sample or a skeleton.
  */
 export function isLoadedByPlay(project: Project, path: string): boolean {
   const isThisFile = (other: string): boolean => project.files.realPath(other) === path;
   const isMeant = (isTemplated: boolean): boolean =>
     !isTemplated || (liesWhereLoaded(project, path) && !mayBeNeverLoaded(project, path));
-  // Ansible loads an import with its playbook. It loads an include only when the task runs, so an include counts only if
-  // a play comes to it and stops on its failure.
+  // Ansible loads an import with its playbook. It loads an include only when the task runs, so an include counts only
+  // if a play comes to it and stops on its failure.
   const loads = (task: Task): boolean =>
     importsTasks(task) ? hasStep(project, task.node, isLoaded) : failsPlay(project, task.node);
+  // The three cases are variables files, the parts of roles, and included tasks. A scope is one use of a role, or the
+  // tasks of a play outside its roles.
   return (
     listNamedFiles(project).some(
       ({ paths, isTemplated }) => paths.some(isThisFile) && isMeant(isTemplated),
     ) ||
     listDistinctScopes(project).some(
-      // A guessed role is not on Ansible's search path.
+      // A guessed role was found outside Ansible's search path, so a run may not load it.
       (scope) => !isGuessed(scope) && listRoleFiles(project, scope).some(isThisFile),
     ) ||
     (indexIncludes(project).get(path) ?? []).some(
@@ -81,7 +85,7 @@ function listRoleFiles({ files }: Project, { use }: TaskScope): readonly string[
   return use ? roleParts.flatMap((part) => findRoleFiles(files, use.role, part, use.args)) : [];
 }
 
-/** The files that plays load. A name with a template, or a folder, may also stand for files of other formats. */
+/** The files that plays load. Where a template or a folder stands for several files, only those for Ansible count. */
 function listLoadedPaths(project: Project): readonly string[] {
   const named = listNamedFiles(project).flatMap(({ paths, isTemplated }) =>
     isTemplated || paths.length > 1 ? paths.filter((path) => mayBeMeant(project, path)) : paths,
@@ -104,6 +108,7 @@ function mayBeMeant(project: Project, path: string): boolean {
  * too, so outside roles only those beside a playbook count.
  */
 function liesWhereLoaded(project: Project, path: string): boolean {
+  // In `site/vars/db.yml`, the `kind` is `vars`, its `home` is `site`, and `inner` is `db.yml`.
   const { kind, role, home = '', inner } = classifyPath(project, path);
   const isBesidePlaybook = listPlaybookFolders(project).has(home);
   const isVarsName = hasYamlName(path) || extname(path) === '';
@@ -162,7 +167,7 @@ function isInSkeleton({ root, files }: Project, path: string): boolean {
     );
 }
 
-/** Whether a `src` or a lookup names the file. A name without a folder counts only beside it. */
+/** Whether a `src` or a lookup names the file, by an end of its path that has at least one folder. */
 function isCopied(project: Project, path: string): boolean {
   const names = listCopiedNames(project);
   return pathAndParents(dirname(dirname(path))).some((folder) =>
@@ -170,7 +175,10 @@ function isCopied(project: Project, path: string): boolean {
   );
 }
 
-/** The relative paths, without a leading `../`, in the lines that copy, render or look up a file. */
+/**
+ * The paths of YAML files in the lines that copy, render or look up a file, without a leading `/` or `../`. A name
+ * without a folder gets the folder of the file that has the line.
+ */
 const listCopiedNames = oncePerObject((project: Project): ReadonlySet<string> => {
   const lines = openProjectText(project).findLines(
     /\bsrc["']? *[:=]|\b(?:lookup|query|q) *\(/,

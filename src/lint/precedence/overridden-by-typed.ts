@@ -1,7 +1,11 @@
 /**
- * Reports a value in `group_vars` that a typed inventory overrides with another on every listed host, as happens
- * when someone edits a file that an import has copied. Either value may be a secret, so excerpts show neither.
- * It is a hint if only narrower groups or single hosts override it, because it may be a default for new hosts.
+ * Reports a value in `group_vars` that a typed inventory overrides with another value on every listed host. That
+ * happens when someone edits a file whose values were imported into the typed inventory:
+ *
+ *     port: 81    # group_vars/web.yml, edited; the hosts of `web` still get the 80 of `inventory.yaml`
+ *
+ * It is a hint if only narrower groups or single hosts override the value, because it may be a default for new hosts.
+ * Either value may be a secret, so excerpts show neither.
  */
 import { isFileLayer } from '../../analysis/vars-use/other-uses.js';
 import { isSameData } from '../../ansible/ordinary/host-layers.js';
@@ -21,35 +25,42 @@ import {
   type Verdict,
 } from './unused-values.js';
 
-/** Returns a function that checks one value. Its result is undefined if this rule does not apply. */
+/**
+ * Returns a function that checks one value that no host ends up with. It gives undefined if this rule does not apply.
+ */
 export function typedOverrideChecker(
   context: OverrideContext,
   hosts: readonly string[],
 ): (value: UnusedValue) => readonly Foldable[] | undefined {
   const listsLocalhost = hosts.some((host) => controllerNames.has(host));
-  // The values that excerpts must hide. All findings share one list, because a joined finding keeps only that of the first.
+  // The values that excerpts must hide. All findings share one list, because a joined finding keeps only that of the
+  // first.
   const hidden: Span[] = [];
   return (value) => {
     const { layer, entry, replacements } = value;
     if (!context.isTyped || !isFileLayer(layer)) return undefined;
-    // `replacements` has the higher values for each combination of layers that hosts have. Each of these lists must have
-    // a value of the typed inventory.
+    // `replacements` has one list for each kind of host: the values that override this one there, lowest first. The
+    // winner of a list is its highest value from the typed inventory.
     const winners = replacements.flatMap(
       (list) => list.findLast((high) => isTypedLayer(high.layer)) ?? [],
     );
-    // Whether the winner applies to every host that the file can apply to.
+    // Whether a value is set for a group that contains the file's group (`owner`), and so for any host that is added.
     const isAsWide = ({ layer: { name } }: Setting): boolean =>
       name !== undefined && context.groups.contains(name, layer.owner);
     const winner = winners.find(isAsWide) ?? winners[0];
+    // The typed inventory must override the value on every host, and nowhere with an equal one.
     if (winner === undefined || winners.length < replacements.length) return undefined;
     if (winners.some((high) => isSameData(high.entry.value, entry.value))) return undefined;
-    const isLost = isAsWide(winner) || replacements.every((list) => list.some(isAsWide));
+    const isLostForNewHosts = isAsWide(winner) || replacements.every((list) => list.some(isAsWide));
     const user = isAliased(value) ? 'an alias' : findOtherUser(layer, context, listsLocalhost);
     const verdict =
-      user === undefined ? judge(value, isLost ? 'lost' : 'default') : judgeShared(winner, user);
+      user === undefined
+        ? judge(value, isLostForNewHosts ? 'lost' : 'default')
+        : judgeShared(winner, user);
     const finding = reportUnused(value, winner, {
       ...verdict,
-      isWarning: isLost,
+      isWarning: isLostForNewHosts,
+      // Only findings with the same help are joined.
       kind: verdict.help,
     });
     hidden.push(spanOf(entry.value), spanOf(winner.entry.value));
@@ -76,6 +87,7 @@ function findOtherUser(
   if (file.owner === 'all' && !listsLocalhost) return 'the implicit `localhost`';
   if (groups.mayGrow(file.owner)) return 'a host that a play adds';
   if (isReadByOthers(file, use)) return 'another inventory';
+  // A source of the inventory that was not read, and may add hosts that get the file.
   const source = doubts.ofMembers(file.kind, file.owner);
   return source && `a host of ${source}`;
 }

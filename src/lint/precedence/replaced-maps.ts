@@ -4,8 +4,8 @@
  *     limits: {cpu: 1, memory: 2}    # group_vars/all
  *     limits: {cpu: 4}               # group_vars/web; its hosts have no `limits.memory`
  *
- * That is how Ansible works, and mostly intended, so each variable gets one hint. It is a warning if the project reads a
- * dropped key.
+ * That is how Ansible works, and mostly intended, so each variable gets one hint. It is a warning if the project reads
+ * a dropped key.
  */
 import { flagOf } from '../../analysis/playbooks/fields.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -24,8 +24,9 @@ import { isLoaded, type Override } from './overrides.js';
 
 interface Replacement {
   readonly override: Override;
-  /** The paths of the dropped keys. If there is a `read`, this and `hosts` are limited to what it concerns. */
+  /** The paths of the dropped keys, such as `memory`. With a `read`, only the path that is read. */
   readonly lost: readonly string[];
+  /** The hosts that lose the keys. With a `read`, only those that the read concerns. */
   readonly hosts: readonly string[];
   /** A place that needs a dropped key. */
   readonly read: KeyRead | undefined;
@@ -45,9 +46,10 @@ export function findReplacedMaps(
     const lost = listLostKeys(winner.node, loser.node);
     if (lost.length === 0) return [];
     const isEmptied = winner.node.kind === 'map' && winner.node.entries.length === 0;
+    // `limits: {}` drops the keys on purpose. If a play loads either file by name, that play decides which map wins.
     const isIntended = isEmptied || isLoaded(override, files.use);
-    const needed = isIntended ? [] : lost.filter((keys) => !isTurnedOff(winner.node, keys));
-    const read = findRead(high.entry.key, needed, override.hosts);
+    const maybeNeeded = isIntended ? [] : lost.filter((keys) => !isTurnedOff(winner.node, keys));
+    const read = findRead(high.entry.key, maybeNeeded, override.hosts);
     const paths = (read ? [read.keys] : lost).map((keys) => keys.join('.'));
     return { override, lost: paths, hosts: read?.hosts ?? override.hosts, read };
   });
@@ -62,7 +64,7 @@ export function findReplacedMaps(
   });
 }
 
-/** The findings with the same `key` are joined into one, which names the keys in `allLost`. */
+/** Findings with the same `key` are later joined into one, whose message `fold.describe` words from `allLost`. */
 function report(
   { override, lost, hosts, read }: Replacement,
   key: string,
@@ -93,11 +95,14 @@ function report(
   if (read === undefined) return { diagnostic: asHint(finding), fold };
   // A source of the inventory that was not read may change which group wins, and the warning then becomes a hint. It
   // cannot if one group contains the other, or if a value belongs to a host.
-  const inner = high.layer.rank?.group?.name;
-  const outer = low.layer.rank?.group?.name;
-  const isOrderFixed = inner === undefined || outer === undefined || groups.contains(outer, inner);
-  const doubt = isOrderFixed ? undefined : doubts.ofWinner(override);
-  return unlessRefuted({ diagnostic: finding, fold }, doubt);
+  const winningGroup = high.layer.rank?.group?.name;
+  const losingGroup = low.layer.rank?.group?.name;
+  const isOrderFixed =
+    winningGroup === undefined ||
+    losingGroup === undefined ||
+    groups.contains(losingGroup, winningGroup);
+  const unreadSource = isOrderFixed ? undefined : doubts.ofWinner(override);
+  return unlessRefuted({ diagnostic: finding, fold }, unreadSource);
 }
 
 const enablingKeys = ['enabled', 'enable', 'active'];
@@ -109,6 +114,7 @@ function isTurnedOff(map: Node, keys: readonly string[]): boolean {
   );
 }
 
+/** The paths that `low` has and `high` lacks. `{a: {x: 1}}` over `{a: {x: 0, y: 2}}` loses the path `a.y`. */
 function listLostKeys(high: Node, low: Node): readonly (readonly string[])[] {
   if (high.kind !== 'map' || low.kind !== 'map') return [];
   return low.entries.flatMap(({ key, value }) => {

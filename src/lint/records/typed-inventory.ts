@@ -1,5 +1,5 @@
 /**
- * The codes that only a typed inventory gets. They have no rank, so their findings stay in the order of the files.
+ * The codes that only a typed inventory gets. Their findings of one severity are printed in the order of the files.
  * Each entry has the rules that find a code, and says how `lint` and the gate (`diff --fail-on`) treat it.
  * `record.ts` explains the fields, and has the defaults for those that are left out.
  */

@@ -15,6 +15,7 @@ export function findRetiredSettings({ project, coreVersion }: LintedCode): reado
   const { all, system } = project.files;
   const config = all.config();
   const { file } = config;
+  // `findHome` gives undefined for the settings of a user or of the machine, such as `~/.ansible.cfg`.
   if (file === undefined || findHome(config) === undefined) return [];
   const locate = (section: string, key?: string): Span => locateOption(system, file, section, key);
   // An ignored key does no harm if the file also has the key that Ansible reads.

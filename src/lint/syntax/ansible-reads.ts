@@ -44,7 +44,7 @@ const mayReadAnsible = new RegExp(
   ['ansible_|getent_|facter_|ohai_|discovered_interpreter', ...retired.variables.keys()].join('|'),
 );
 
-/** A place counts once, however many plays, aliases and links lead to it. */
+/** Lists each place once, however many plays, aliases and links lead to it. */
 export const listAnsibleReads = oncePerRun(
   (files: LintedFiles, hosts: LintedHosts | undefined): readonly AnsibleRead[] => {
     const byPlace = groupedBy(
@@ -67,13 +67,16 @@ const listAccesses = oncePerObject(
   (statements: readonly JinjaStatement[]): readonly WrittenAccess[] => {
     const locals = listBoundNames(statements);
     return collectFromExpressions(statements, (node): WrittenAccess | [] => {
+      // A comparison such as `'hostname' in ansible_facts` only tests for a key.
       const access = node.type === 'compare' ? undefined : readAccess(node);
       const { steps = [], through, root = '' } = access ?? {};
-      const [variable = '', key, more] = steps.map(({ word }) => word ?? '');
+      // The `steps` of an access are the variable and then its keys. `root` is the name that the text starts with.
+      const [variable = '', key, secondKey] = steps.map(({ word }) => word ?? '');
       // Each prefix of `ansible_facts.lsb.id` is a node of its own. So that a place is listed once, only the bare
       // variable and, for `ansible_facts`, the node with one key count. A computed key is empty here.
       const endsAtFact =
-        key === undefined || (variable === 'ansible_facts' && key !== '' && more === undefined);
+        key === undefined ||
+        (variable === 'ansible_facts' && key !== '' && secondKey === undefined);
       // The keys of the filter `extract` have no node of their own, so it is listed however many it has.
       if (!(endsAtFact || node.type === 'filter') || locals.has(root)) return [];
       if (!looksLikeFact(variable) && !retired.variables.has(variable)) return [];

@@ -36,28 +36,31 @@ export function findDottedNames(
   { hosts }: Partial<ProjectInputs>,
 ): readonly Foldable[] {
   const { project } = files;
-  const inMaps = once(() => listLoadedIntoMaps(project));
+  const filesInMaps = once(() => listLoadedIntoMaps(project));
   const entries = listDottedEntries(files, hosts).filter(
     (entry) =>
-      !inMaps().has(realFileOf(project, entry)) &&
+      !filesInMaps().has(realFileOf(project, entry)) &&
+      // A value with a YAML anchor may be used through an alias.
       !holdsAnchor(entry) &&
       !isUnusedThirdParty(project, entry.source.path),
   );
-  const quoted = once(() => listQuotedNames(files));
+  const quotedNames = once(() => listQuotedNames(files));
   const inventories = new Set(files.sources.map(({ path }) => path));
+  // The entries are grouped by the map that they seem to belong to, which is `shop` for `shop.port`.
   return [...groupedBy(entries, ({ key }) => key.slice(0, key.indexOf('.')))].flatMap(
-    ([map, places]) => {
-      const { definitions } = findDefinitions(project, map, files.sources);
-      const isKnown =
-        definitions.length > 0 || findWrittenUses(project, map, files.sources).some(isCertain);
+    ([mapName, entriesOfMap]) => {
+      const { definitions } = findDefinitions(project, mapName, files.sources);
+      const isMapSetOrRead =
+        definitions.length > 0 || findWrittenUses(project, mapName, files.sources).some(isCertain);
       // Without a map of that name, the dots may be meant, as in a host's name that `vars[item]` looks up.
       const mayBeRead = (name: string): boolean =>
-        quoted().has(name) || (!isKnown && findUses(project, name, files.sources).uses.length > 0);
-      const answers = new Map<string, boolean>();
-      return places
-        .filter(({ key }) => !memo(answers, key, mayBeRead))
+        quotedNames().has(name) ||
+        (!isMapSetOrRead && findUses(project, name, files.sources).uses.length > 0);
+      const mayBeReadCache = new Map<string, boolean>();
+      return entriesOfMap
+        .filter(({ key }) => !memo(mayBeReadCache, key, mayBeRead))
         .map((entry) =>
-          report(entry, map, definitions.length > 0, inventories.has(entry.source.path)),
+          report(entry, mapName, definitions.length > 0, inventories.has(entry.source.path)),
         );
     },
   );

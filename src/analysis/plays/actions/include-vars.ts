@@ -1,9 +1,10 @@
 /**
- * `include_vars`. It finds the files that the task loads for each host, and records them as a write. A file is parsed, and
- * its templates are evaluated, only where a later step reads one of its variables.
+ * Follows `include_vars`: finds the files that the task loads for each host, and records them for the later tasks.
  *
- * A *write* is a change that later steps see. This one holds a *stack*: a function that takes the names of variables, and
- * gives the *layers* (maps of variables) of those files that set them.
+ *     - include_vars: "{{ os }}.yml"    # `Debian.yml` for some hosts, and `RedHat.yml` for others
+ *
+ * A file is parsed only when a later task reads one of its variables. So the files are recorded as a `Stack`: a
+ * function that takes names of variables, and gives the maps of variables (*layers*) of those files that set them.
  */
 import { once } from '../../../base/data/memo.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
@@ -31,12 +32,16 @@ interface Load {
   readonly iteration: Iteration;
   /** False if only a run decides which of the files are loaded, or how they are combined. */
   readonly isKnown: boolean;
+  /** The files that were found. */
   readonly loaded?: Stack | undefined;
   /** Stands for the files that the name may lead to, but that were not found. */
   readonly unread?: Stack | undefined;
 }
 
-/** The name of the file is evaluated at once and for all hosts, since the write must say which variables it may set. */
+/**
+ * Records the task as a *write*, a change that later tasks see. The name of the file is evaluated at once and for all
+ * hosts, since the write must say which variables it may set.
+ */
 export function includeVars(step: TaskStep): void {
   const { state, interpreter } = step.run;
   // Hosts whose loads have equal descriptions are treated as one.
@@ -50,6 +55,7 @@ export function includeVars(step: TaskStep): void {
     (host) => mapIterations(step, host, (variables, iteration) => load(step, variables, iteration)),
     describe,
   );
+  // `loads.of(host)` has one load for each iteration, and the keys of `classes` are the distinct lists of loads.
   const loadsOfAllHosts = [...loads.classes.keys()].flat();
   // The files that were found make one write, and those that were not make another.
   for (const part of ['loaded', 'unread'] as const) {
@@ -62,6 +68,7 @@ export function includeVars(step: TaskStep): void {
         return change && doubts ? { change, doubts: isKnown ? doubts : withDoubt(doubts) } : [];
       });
     const write = toWrite(step, listEffects, stacks);
+    // The loader of SOPS files may set its values as facts, which lose to the variables of a play.
     if (part === 'loaded' && loadsFacts(step.task, interpreter.controller?.version))
       state.loadedAsFacts.add(write);
     if (part === 'unread') state.unread.push(write);
@@ -73,6 +80,7 @@ export function includeVars(step: TaskStep): void {
   }
 }
 
+/** The `gap` of the result, if there is one, describes what the name may lead to and could not be read. */
 function findFiles(step: TaskStep, variables: Variables, { gap }: Iteration): Found {
   if (gap !== undefined) return { paths: [], isKnown: false, gap };
   const folder = stringAt(step.task.args, 'dir');
@@ -89,6 +97,7 @@ function load(step: TaskStep, variables: Variables, iteration: Iteration): Load 
   const { paths, gap, ...located } = findFiles(step, variables, iteration);
   const hasOwnMerging = nodeAt(args, 'hash_behaviour') !== undefined;
   const isKnown = located.isKnown && !hasOwnMerging;
+  // A layer with a `gap` has no variables, and may set any. `keep` is a cache, so equal loads share one stack.
   const toUnread = (missed: Found['gap']): Stack | undefined =>
     missed &&
     keep(missed, kind, () =>
@@ -109,28 +118,28 @@ function load(step: TaskStep, variables: Variables, iteration: Iteration): Load 
       unread: toUnread(gap),
     };
   // With `name`, the task sets one variable, which holds all that the files set.
-  const holder = resolveOne(variables, name, node);
-  if (holder.reach !== 'known')
+  const holderName = resolveOne(variables, name, node);
+  if (holderName.reach !== 'known')
     return { iteration, isKnown, unread: toUnread(noteOpenName(step, name)) };
   const areFilesKnown = isKnown && paths.length > 0 && gap === undefined;
-  // The variable then has the content of exactly one of the paths, and only a run knows which.
+  // Whether the variable has the content of exactly one of the paths, and only a run knows which.
   const holdsOneFile =
     !areFilesKnown && gap === undefined && !nodeAt(args, 'dir') && !hasOwnMerging;
-  const key = [kind, holder.text, areFilesKnown, holdsOneFile, ...paths].join('\n');
+  const key = [kind, holderName.text, areFilesKnown, holdsOneFile, ...paths].join('\n');
   const loaded = keep(node, key, (): Stack => {
-    const list = once(() => [
+    const holderLayers = once(() => [
       {
-        ...toHolder(step, holder.text, areFilesKnown ? files(allNames) : undefined),
+        ...toHolder(step, holderName.text, areFilesKnown ? files(allNames) : undefined),
         holds: paths,
         holdsOneFile,
       },
     ]);
-    return (names) => (names?.includes(holder.text) === false ? [] : list());
+    return (names) => (names?.includes(holderName.text) === false ? [] : holderLayers());
   });
   return { iteration, isKnown, loaded };
 }
 
-/** The layer of the variable that `name` names. `files` is undefined if it is not known which files are loaded. */
+/** The layer with the one variable that holds the files. `files` is undefined if it is not known which are loaded. */
 function toHolder(
   step: TaskStep,
   name: string,

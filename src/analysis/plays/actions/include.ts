@@ -1,15 +1,11 @@
 /**
- * `include_tasks`, `include_role` and their imports. The name and the loop are evaluated for each host, and each file or
- * role that results is entered once for all hosts that name it. With Debian and Red Hat hosts, this task has two
- * *branches*:
+ * Follows `include_tasks`, `include_role` and their imports into the files and roles that they name. The name and the
+ * loop are evaluated for each host, and each file or role that results is entered once for all hosts that name it. With
+ * Debian and Red Hat hosts, this task has two *branches*:
  *
  *     - include_tasks: "{{ os }}.yml"
  *
  * If only a run knows the name, each file that fits it is entered as a *guess*.
- *
- * The interpreter makes a *step* of each task. Its *scope* has the conditions and variables that it inherits, and this
- * file builds the scope inside each branch. A *doubt* is a condition that only a run decides, and a *gap* is a note that
- * a file or role could not be read.
  */
 import { itemAt, addIfNew } from '../../../base/data/arrays.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
@@ -52,6 +48,9 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { keyOfRoles } from '../role-scope.js';
 import { listVarsOf } from '../written-layers.js';
 
+/**
+ * `step` is the including task at its place in a play. Its `scope` has the conditions and variables that it inherits.
+ */
 export function include(step: TaskStep, walker: Walker): void {
   const isImport = step.task.action.startsWith('import');
   const choices = choose(step, isImport);
@@ -66,14 +65,15 @@ export function include(step: TaskStep, walker: Walker): void {
     // A branch has `hosts` only if some hosts do not take it. Hosts in different branches run them in no known order.
     const isSplit = branches.some(({ hosts }) => hosts !== undefined) && branches.length > 1;
     const order = isSplit ? 'unordered' : 'linear';
-    // The steps of one iteration form a stretch. Unless its order is linear, a step in it may see what later ones set.
+    // A stretch is the range of tasks that one iteration runs. Unless its order is linear, a task in it may see what
+    // later ones set.
     runStretch(step.run, walker.now, first?.repeats === true ? 'repeats' : order, (stretch) => {
       // The outermost include with a guess starts the set of entered guesses, and the includes inside it share that.
       const guessed =
         step.scope.guessed ??
         (branches.some(({ isGuess }) => isGuess) ? new Set<string>() : undefined);
       for (const branch of branches) {
-        const scope = { ...withEntry(step, choices, branch, stretch), guessed };
+        const scope = { ...scopeInBranch(step, choices, branch, stretch), guessed };
         if (isGuessedAgain(step, scope, branch)) continue;
         const entry = { target: branch.target, items: listItems(step, choices, branch) };
         enter(step, walker, isImport ? withKeywords(scope, step.node) : scope, entry);
@@ -83,7 +83,8 @@ export function include(step: TaskStep, walker: Walker): void {
 }
 
 /**
- * Finds where the task leads each host. One without a template or loop is resolved once for each chain of roles around it.
+ * Finds where the task leads each host. A host gets a list with one `Choice` for each iteration of the loop. In the
+ * result, `of(host)` gives that list, and `classes` maps each distinct list to the hosts that have it.
  */
 function choose(step: TaskStep, isImport: boolean): Decided<Choice> {
   const { task, run, scope, play } = step;
@@ -96,6 +97,7 @@ function choose(step: TaskStep, isImport: boolean): Decided<Choice> {
   const describe = ({ targets, isKnown, gaps }: Choice): string =>
     [isKnown, ...targets.map(({ key }) => key), ...gaps.map(({ name }) => name)].join('\n');
   if (!isFixed(task)) return decideNow(step, decide, describe);
+  // A task without a template or loop is resolved once, and cached, for each chain of roles around it.
   const { keep, sharing } = run.interpreter;
   const key = [...[scope.search, play.folder].map(sharing.numberOf), keyOfRoles(step)].join();
   return keep(task, key, () => forAllHosts(decide(noHost)));
@@ -112,19 +114,17 @@ const isFixed = oncePerObject(
 /** One file or role in one iteration, and the hosts that take it. */
 interface Branch {
   readonly target: Target;
-  /** Each host has a list with one choice for each iteration. This maps the lists that lead here to the choice that does. */
+  /** For each host's list of choices that leads here, the choice of this iteration. */
   readonly choices: Map<readonly Choice[], Choice>;
   /** True if the loop is not known, so that a host may enter it any number of times. */
   readonly repeats: boolean;
   /** Undefined if all hosts of the step take it. */
   hosts?: Set<string>;
+  /** True if it is a guess for at least one of its hosts. */
   isGuess: boolean;
 }
 
-/**
- * For each iteration, the branches among which a host chooses. `classes` maps each distinct list of choices to the hosts
- * that have it.
- */
+/** For each iteration, the branches among which a host chooses. */
 const listBranches = oncePerObject(
   ({ classes }: Decided<Choice>): readonly (readonly Branch[])[] => {
     const iterations = new Map<number, Map<string, Branch>>();
@@ -167,22 +167,22 @@ function isCandidate({ isKnown, iteration }: Choice): boolean {
 }
 
 /**
- * In older versions, such as 2.18, all hosts that include a role get the `tasks_from` and `vars_from` of one of them. So
- * if a role has several branches, each of their hosts becomes a possible host of all of them.
+ * In older versions, such as 2.18, all hosts that include a role get the `tasks_from` and `vars_from` of one of them.
+ * So if a role has several branches, each of their hosts becomes a possible host of all of them.
  */
 function shareFromFiles(branches: readonly Branch[]): void {
   for (const ofRole of groupedBy(branches, ({ target }) => target.use?.role.path).values()) {
-    const all = ofRole.length < 2 ? [] : ofRole.flatMap(({ choices }) => [...choices]);
-    for (const [list, choice] of all)
+    const choicesOfRole = ofRole.length < 2 ? [] : ofRole.flatMap(({ choices }) => [...choices]);
+    for (const [list, choice] of choicesOfRole)
       for (const { choices } of ofRole) choices.set(list, { ...choice, isKnown: false });
   }
 }
 
 /**
- * The scope inside a branch, with the condition that a host takes it. Unlike that of an import, the `when` of an include
- * is judged only here.
+ * The scope inside a branch, with the condition that a host takes it. Unlike that of an import, the `when` of an
+ * include is judged only here.
  */
-function withEntry(
+function scopeInBranch(
   step: TaskStep,
   { of }: Decided<Choice>,
   branch: Branch,
@@ -194,15 +194,17 @@ function withEntry(
     step.task.action.startsWith('include') &&
     hasFlag(step, 'run_once') &&
     !(step.run.interpreter.takesVisible && step.run.listHosts().size === 1);
+  // Says whether a host enters the branch: undefined if it does not, and otherwise the *doubts*, which are the
+  // conditions that only a run decides. `share` computes this once for all hosts that are alike.
   const enters = share((host): Doubts => {
     const choice = branch.choices.get(of(host));
     const doubts = choice && findDoubtsIn(step, host, choice.iteration);
     if (choice === undefined || doubts === undefined) return undefined;
-    // `ownDoubt` stands for any doubt about the include itself. It is replaced by the condition that is added below, the
-    // last of `scope`, because the steps inside can take that as true.
+    // `ownDoubt` is a placeholder for any doubt about the include itself. It is replaced by the condition of this
+    // branch, the last of `scope` below, because the tasks inside the branch can take that condition as true.
     const inherited = doubts.filter((doubt) => doubt !== ownDoubt);
-    const isOpen = inherited.length < doubts.length || !choice.isKnown || isForFirstHost;
-    return isOpen ? withDoubt(inherited, itemAt(scope.conditions, -1)) : inherited;
+    const isUndecided = inherited.length < doubts.length || !choice.isKnown || isForFirstHost;
+    return isUndecided ? withDoubt(inherited, itemAt(scope.conditions, -1)) : inherited;
   }, keyOfDoubts);
 
   const choices = [...branch.choices.values()];
@@ -215,6 +217,7 @@ function withEntry(
     choices.every(({ gaps }) => gaps.length > 0);
   const isSameForAll = !branch.isGuess && !branch.repeats && branch.hosts === undefined;
   const maySkip = nodeAt(step.node, 'when') !== undefined || isOptional(step.node);
+  // Every host that gets to the include takes this branch.
   const isForAll = isSameForAll && !isForFirstHost && !maySkip && isSelected(step) === 'yes';
   // Whether the host enters this branch exactly once if the `when` of the include holds.
   const isOnlyWay = (host: string): boolean => {
@@ -233,8 +236,8 @@ function withEntry(
 }
 
 /**
- * Whether a guess was already entered below the same unknown name. Nested guesses would multiply, so it is then recorded
- * as a gap instead.
+ * Whether a guess was already entered below the same unknown name. Nested guesses would multiply, so the file is then
+ * recorded as a *gap*, which is something that could not be read.
  */
 function isGuessedAgain(step: TaskStep, { guessed, conditions }: Scope, branch: Branch): boolean {
   const { key } = branch.target;
@@ -268,6 +271,7 @@ function enter(
       ...task.vars.map((from): VarsSource => ({ kind: kindOfVars, role, from })),
       ...listVarsOf(applied, 'task vars'),
     ],
+    // Unlike `vars`, these win over `set_fact` and `include_vars`.
     params: [
       ...outer.params,
       ...(isIncluded ? listVarsOf(task.node, kindOfParams, role) : []),
@@ -277,26 +281,31 @@ function enter(
     ],
     search: searchBelow(outer.search, task),
   };
+  // The defaults and `vars/` of a role may become visible to the rest of the play, as with `public: true`.
   exposeTarget(step, walker.now(), scope, target);
   if (use !== undefined) walker.enterRole(step, scope, use);
   else if (path !== undefined) walker.enterFile(step, scope, path);
 }
 
 /**
- * The variables of the loop, such as `item`. They depend on the host only if the hosts of the branch have different items.
+ * The variables of the loop, such as `item`. They depend on the host only if the hosts of the branch have different
+ * items.
  */
 function listItems(step: TaskStep, { of }: Decided<Choice>, { choices }: Branch): Scope['params'] {
   return listLoopNames(step.task).flatMap((name): Scope['params'] => {
     const toSource = (choice: Choice | undefined): VarsSource | undefined =>
       choice && toItemSource(step, choice.iteration, name);
-    const [only, ...others] = new Set([...choices.values()].map(toSource));
-    if (others.length > 0)
+    const [source, ...differing] = new Set([...choices.values()].map(toSource));
+    if (differing.length > 0)
       return [{ names: [name], sourceOf: (host) => toSource(choices.get(of(host))) }];
-    return only ? [only] : [];
+    return source ? [source] : [];
   });
 }
 
-/** One variable of the loop as a source of variables. Equal items give the same object, so that their hosts stay alike. */
+/**
+ * One variable of the loop, such as `item`, as a source of variables. The cache `keep` gives the same object for equal
+ * items, so that their hosts go on sharing results.
+ */
 function toItemSource(
   step: TaskStep,
   { vars, index, anyItem }: Iteration,
@@ -307,12 +316,13 @@ function toItemSource(
   if (vars === undefined || node === undefined) return undefined;
   const source = { kind: 'loop_var', from: mapAt(vars, [[name, node]]) } as const;
   const key = `item ${name} ${keyOfValue(node)} ${keyOfOrigin(node)}`;
-  const isUnknown = node.kind === 'unknown' || containsTemplate(node);
-  const isKnown = !isUnknown && !(takesVisible && hasUnknownPart(node));
+  const isWhollyUnknown = node.kind === 'unknown' || containsTemplate(node);
+  // `takesVisible` is set when the plays are followed to list their tasks and render their files.
+  const isKnown = !isWhollyUnknown && !(takesVisible && hasUnknownPart(node));
   if (isKnown) return keep(step.node, key, () => source);
-  // The renderer of files, whose interpreter has `takesVisible`, evaluates an unknown item again. The recipe gives it the
-  // step and the index for that, so these are part of the key.
-  const unknown = { ...unknownValue('input', vars), parts: isUnknown ? undefined : node };
+  // The renderer evaluates an unknown item again. `withRecipe` attaches the step and the index that it needs for that,
+  // so these are part of the key.
+  const unknown = { ...unknownValue('input', vars), parts: isWhollyUnknown ? undefined : node };
   return keep(takesVisible ? step : step.node, `${key} ${takesVisible && index}`, () => ({
     ...source,
     condition: 'only there',
@@ -321,8 +331,8 @@ function toItemSource(
 }
 
 /**
- * Records the targets that cannot be found. A missing import affects a host whatever its `when` is, since Ansible cannot
- * load the play.
+ * Records the targets that cannot be found. A missing import affects a host whatever its `when` is, since Ansible
+ * cannot load the play.
  */
 function noteGaps(step: TaskStep, { classes, of }: Decided<Choice>, isImport: boolean): void {
   for (const gap of new Set([...classes.keys()].flat().flatMap(({ gaps }) => gaps))) {
