@@ -1,8 +1,13 @@
 /**
- * The entry point from which every command opens its inventories. An `Analysis` reads what a question needs and keeps
- * the result, but no answer depends on what was asked before.
- * It never changes. After an edit, `change` gives a new analysis, which parses only the changed file again. It also
- * keeps what Ansible has answered about an ordinary inventory, unless one of its sources has changed.
+ * The entry point from which every command opens its inventories, which are either *typed*, in this program's own
+ * format, or *ordinary*, in Ansible's formats:
+ *
+ *     const analysis = openAnalysis(system);
+ *     const { value: inventory, diagnostics } = await analysis.openTyped(path);
+ *
+ * An `Analysis` reads what a question needs and caches the result, but no answer depends on what was asked before. It
+ * never changes. After an edit, `change` gives a new analysis, which parses only the changed file again. The new one
+ * also keeps what Ansible has answered about an ordinary inventory, unless one of its sources has changed.
  */
 import type { Outcome } from '../base/diagnostics/diagnostic.js';
 import type { System } from '../base/platform/system.js';
@@ -24,8 +29,8 @@ export interface Analysis {
   listEnvironments(folder: string): readonly Environment[];
   /**
    * Reads an environment with the settings of its `ansible.cfg`, and merges its sources as Ansible does.
-   * The diagnostics are those of loading. `loadTyped` replaces `openTyped`, which also reads the state files
-   * of other inventories.
+   * The diagnostics are those of loading. A typed inventory among the sources is opened with `loadTyped` if that is
+   * given, and otherwise with `openTyped`, which also reads the state files of other inventories.
    */
   open(
     environment: Environment,
@@ -36,7 +41,10 @@ export interface Analysis {
   openTyped(path: string): Promise<Outcome<OpenInventory>>;
   /** Opens an inventory in Ansible's formats, by asking Ansible. */
   openOrdinary(request: OrdinaryRequest): Promise<Outcome<OpenInventory>>;
-  /** With `text` in place of what the disk has. Without it, the file is read again, and may be new or gone. */
+  /**
+   * A new analysis, with `text` as the unsaved content of a file. Without `text`, the file is read again from the disk,
+   * and may be new or gone.
+   */
   change(path: string, text?: string): Analysis;
 }
 
@@ -57,6 +65,7 @@ export function createAnalysis(
   files: Files,
   kept: KeptAnswers = new Map(),
 ): Analysis {
+  // `files.keep(owner, key, compute)` caches a result until a file changes. The owner only tells the caches apart.
   const withConfig = (path: string): Analysis =>
     files.keep(createAnalysis, path, () => createAnalysis(machine, files.withConfig(path), kept));
   const analysis: Analysis = {
@@ -64,19 +73,20 @@ export function createAnalysis(
     open(environment, options, loadTyped) {
       const {
         sources,
-        typed: [typed],
+        typed: [typedPath],
         config,
       } = environment;
       if (config !== undefined)
         return withConfig(config).open({ ...environment, config: undefined }, options, loadTyped);
       const request = { ...options, sources };
-      if (typed === undefined) return analysis.openOrdinary(request);
+      if (typedPath === undefined) return analysis.openOrdinary(request);
       const openTypedPart = (): Promise<Outcome<OpenInventory>> =>
-        loadTyped ? Promise.resolve(loadTyped(files, typed)) : analysis.openTyped(typed);
-      if (sources.every((source) => source === typed)) return openTypedPart();
+        loadTyped ? Promise.resolve(loadTyped(files, typedPath)) : analysis.openTyped(typedPath);
+      if (sources.every((source) => source === typedPath)) return openTypedPart();
+      // The environment mixes a typed inventory with ordinary sources.
       return files.keep(
         loadMixed,
-        JSON.stringify([typed, request, loadTyped === undefined]),
+        JSON.stringify([typedPath, request, loadTyped === undefined]),
         async () => loadMixed(await openTypedPart(), request, kept),
       );
     },

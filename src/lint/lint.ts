@@ -1,9 +1,14 @@
 /**
- * Lints a typed inventory resolved by `validate`, taking other known inventories into account. Returns
- * findings in reading order, at the levels configured in the inventory. Findings silenced by
- * comments are omitted. An inventory with errors has no findings, because its meaning is unknown.
- * Works in steps, so that an editor can do other work in between.
- * `lint` also *adopts* some warnings of `validate`: it reports them like its own, with a level and perhaps a fix.
+ * Lints a typed inventory that `validate` has resolved, taking other known inventories into account. The findings come
+ * in reading order, at the levels that the inventory configures, and without those that comments silence. An inventory
+ * with errors has no findings, because its meaning is unknown.
+ *
+ * `validate` has diagnostics of its own, and lint *adopts* some of them: the errors, and the warnings that have a lint
+ * code or a configured level. It reports these like its own, with a level and perhaps a fix. So there are three
+ * results:
+ * - `lint` gives the findings of the rules.
+ * - `findingsWithAdopted` adds the adopted diagnostics.
+ * - `withAllWarnings` adds the remaining warnings of `validate`.
  */
 import { inFileOrder, type Diagnostic } from '../base/diagnostics/diagnostic.js';
 import { identify } from '../base/diagnostics/folding.js';
@@ -17,13 +22,13 @@ import { runRules } from './run-rules.js';
 import { withLintLevel, readSettings, type LintSettings } from './settings.js';
 import { withDisabledHosts } from './with-disabled.js';
 
-/** Returns all findings of an inventory. */
+/** Returns the findings of the lint rules. */
 export function lint(resolution: Resolution, options: LintedOptions): Finding[] {
   return runSteps(lintSteps(resolution, options));
 }
 
 /**
- * Like `lint`, but yields so that the caller can pause. `validated` must come from `validatePath`,
+ * Like `lint`, but yields so that an editor can do other work in between. `validated` must come from `validatePath`,
  * which has already applied ignore comments to its warnings.
  */
 export function* lintSteps(
@@ -38,6 +43,7 @@ export function* lintSteps(
     {
       settings: readSettings(resolution.loaded.workspace, project?.levels),
       realPath,
+      // These are shown beside the findings, so a finding that only follows from one of them is dropped.
       printed: adoptedFrom(resolution, project?.levels),
     },
   );
@@ -51,6 +57,7 @@ export function findingsWithAdopted(resolution: Resolution, options: LintedOptio
   const findings = [
     ...adoptedFrom(resolution, options.project?.levels).map((adopted): Finding => ({
       diagnostic: adopted,
+      // There is no fix in a file that unknown inventories may read.
       fix: mayBeUsedElsewhere(adopted.span) ? undefined : fixOfAdopted(adopted, documents),
     })),
     ...lint(resolution, options),
@@ -91,11 +98,11 @@ export function withAllWarnings(
       .filter(({ code, severity }) => code === 'lint/replaced-by-ansible' && severity !== 'hint')
       .map((finding) => identify({ ...finding, code: 'check/ignored-variable' })),
   );
-  const others = diagnostics.filter(
+  const remaining = diagnostics.filter(
     (warning) => !isAdopted(warning, settings) && !repeated.has(identify(warning)),
   );
   const paths = workspace.documents.map(({ source }) => source.path);
-  return inFileOrder([...reported, ...others], paths);
+  return inFileOrder([...reported, ...remaining], paths);
 }
 
 function isAdopted(diagnostic: Diagnostic, settings: LintSettings): boolean {

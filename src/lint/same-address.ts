@@ -23,17 +23,20 @@ import { joinFirst } from '../analysis/playbooks/first-few.js';
 export function findSameAddresses({ resolution }: Linted): Finding[] {
   // A replacement may take the address of a disabled host.
   const enabled = resolution.resolved.hosts.filter(({ host }) => !isDisabled(host));
-  const candidates = groupedBy(enabled, ownAddress);
+  // `groupedBy` leaves out the hosts whose key is undefined, here and below.
+  const byAddress = groupedBy(enabled, ownAddress);
   // Gives what the `defaults`, and the variables files beside the inventory, set for a host.
-  const viewOf = once(() => resolution.loaded.openBeside()?.view(resolution.resolved));
-  return [...candidates]
+  const readFilesBeside = once(() => resolution.loaded.openBeside()?.view(resolution.resolved));
+  return [...byAddress]
     .filter(([, hosts]) => hosts.length > 1)
     .flatMap(([address, hosts]) => {
-      const byConnection = groupedBy(hosts, (host) => connectionKey(host, viewOf()?.(host)));
-      return [...byConnection.values()].flatMap((same) =>
+      const byConnection = groupedBy(hosts, (host) =>
+        connectionKey(host, readFilesBeside()?.(host)),
+      );
+      return [...byConnection.values()].flatMap((reachedAlike) =>
         findingOf(
           address,
-          same.map(({ host }) => host),
+          reachedAlike.map(({ host }) => host),
         ),
       );
     });
@@ -62,7 +65,8 @@ function ownAddress(resolvedHost: ResolvedHost): string | undefined {
   const { name, definition } = resolvedHost.host;
   const address = connectionIn(receivedValues(resolvedHost)).get('address');
   if (address === undefined) return comparable(name);
-  // The address must be written for the host itself, and not come from a tag or from the inventory's `vars`.
+  // The address must be written for the host itself, in its `transport`, by `compose` or in its `vars`. It must not
+  // come from a tag or from the inventory's `vars`.
   const isOwn =
     [...ownValues(resolvedHost).values()].some(
       ({ start, source }) => start === address.start && source === address.source,
@@ -70,7 +74,7 @@ function ownAddress(resolvedHost: ResolvedHost): string | undefined {
   return isOwn ? comparable(publicText(address)) : undefined;
 }
 
-/** Normalises an address. Undefined for the local machine. */
+/** Normalises an address, so that `Web1.example.org.` equals `web1.example.org`. Undefined for the local machine. */
 function comparable(address: string | undefined): string | undefined {
   if (address === undefined) return undefined;
   const plainAddress = canonicalAddress(address.toLowerCase().replace(/\.$/, ''));
@@ -99,6 +103,8 @@ function connectionKey(host: ResolvedHost, beside: HostBeside | undefined): stri
   if (plugin === 'local' || plugin === 'other') return undefined;
   const port = connection.get('port');
   const portText = port === undefined ? '22' : publicText(port);
+  // `publicText` is undefined for a template or a secret, which cannot be compared. `chosenBy` is the value that
+  // chooses the connection plugin.
   if (portText === undefined || (chosenBy !== undefined && publicText(chosenBy) === undefined))
     return undefined;
   const sshArguments = (['sshArgs', 'commonArgs', 'extraArgs'] as const).map((setting) =>

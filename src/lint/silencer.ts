@@ -27,8 +27,9 @@ interface Silencer {
 }
 
 /**
- * `files` are the files in Ansible's formats, and `typed` has the comments of a typed inventory. `findTarget` resolves
- * links, because a finding and its comment may reach one file by different paths.
+ * `files` are the files in Ansible's formats. `typed` has the comments of a typed inventory, and the codes in them that
+ * have silenced a warning of `validate` already. `findTarget` resolves links, because a finding and its comment may
+ * reach one file by different paths.
  */
 export function createSilencer(
   findTarget: (path: string) => string,
@@ -36,31 +37,35 @@ export function createSilencer(
   typed: Partial<Silencing>,
 ): Silencer {
   const realPath = oncePerObject(({ path }: Source) => findTarget(path));
-  const sources = new Map(files.map(({ root: { source } }) => [realPath(source), source]));
+  const sourcesByRealPath = new Map(
+    files.map(({ root: { source } }) => [realPath(source), source]),
+  );
 
   const inFiles = files.flatMap(listIgnoreComments);
   const inTyped = typed.comments ?? [];
   const comments = [...inTyped, ...inFiles];
-  // Maps a code and a path to the mentions of that code in the file, or anywhere below the folder.
+  // Maps `CODE PATH` to the places where comments name that code: in the file, or anywhere below the folder.
   const codesByPath = new Map<string, Span[]>();
-  for (const ignored of inFiles.flatMap((comment) => comment.named))
-    for (const path of pathAndParents(realPath(ignored.source)))
-      memo(codesByPath, `${ignored.name} ${path}`, () => []).push(ignored);
-  const used = new Set<Span>(typed.used);
-  const isSilencedWhole = ({ code, span, severity }: Diagnostic): boolean => {
+  for (const namedCode of inFiles.flatMap((comment) => comment.named))
+    for (const path of pathAndParents(realPath(namedCode.source)))
+      memo(codesByPath, `${namedCode.name} ${path}`, () => []).push(namedCode);
+  // The codes in comments that have silenced a finding. `withoutSilenced` adds to them too.
+  const usedCodes = new Set<Span>(typed.used);
+  // Says whether comments silence a finding about a whole file or folder, and marks the codes that do so as used.
+  const silenceWholeFile = ({ code, span, severity }: Diagnostic): boolean => {
     if (!isAboutFile(code, span) || isNowhere(span) || severity === 'error') return false;
     const matches = codesByPath.get(`${code} ${realPath(span.source)}`) ?? [];
-    for (const match of matches) used.add(match);
+    for (const match of matches) usedCodes.add(match);
     return matches.length > 0;
   };
   // Moves a finding to the copy of its file that has the comments, in case it came there through a link.
   const relocate = ({ span, ...finding }: Diagnostic): Diagnostic => ({
     ...finding,
-    span: { ...span, source: sources.get(realPath(span.source)) ?? span.source },
+    span: { ...span, source: sourcesByRealPath.get(realPath(span.source)) ?? span.source },
   });
   const filter: Silencer['filter'] = (findings) =>
-    withoutSilenced(findings, ({ diagnostic }) => relocate(diagnostic), comments, used).filter(
-      ({ diagnostic }) => !isSilencedWhole(diagnostic),
+    withoutSilenced(findings, ({ diagnostic }) => relocate(diagnostic), comments, usedCodes).filter(
+      ({ diagnostic }) => !silenceWholeFile(diagnostic),
     );
 
   return {
@@ -68,16 +73,16 @@ export function createSilencer(
 
     checkComments: (mayBeUsedElsewhere) =>
       filter([
-        ...checkIgnoreComments(inTyped, used, mayBeUsedElsewhere),
+        ...checkIgnoreComments(inTyped, usedCodes, mayBeUsedElsewhere),
         // These findings lose their fix, because `--fix` edits only typed inventories.
-        ...checkIgnoreComments(inFiles, used, mayBeUsedElsewhere).map(({ diagnostic }) => ({
+        ...checkIgnoreComments(inFiles, usedCodes, mayBeUsedElsewhere).map(({ diagnostic }) => ({
           diagnostic,
         })),
       ]),
   };
 }
 
-/** A finding about a whole file or folder has an empty span at its start. */
+/** A finding about a whole file or folder has an empty span at its start. A syntax error counts as one too. */
 function isAboutFile(code: Diagnostic['code'], span: Span): boolean {
   return span.end === 0 || code === 'lint/broken-file';
 }

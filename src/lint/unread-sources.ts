@@ -1,10 +1,11 @@
 /**
- * Describes the sources of an inventory that `lint` has not read, such as a script that it does not run, a host source
- * without a snapshot, or the state of an upstream. Their hosts and groups could prove a finding wrong: a variables file
- * that seems unused may be for one of their groups. The rules make hints of such findings.
+ * Describes the sources of an inventory that `lint` has not read, such as a script that it does not run. Their hosts
+ * and groups could prove a finding wrong: a variables file that seems unused may be for one of their groups. The rules
+ * make hints of such findings.
  *
  * Each source is described by what it can change, judged from its text, so that it weakens as few findings as possible.
- * The plugin `constructed`, for example, adds no hosts, and fills only the groups that its file names or has a prefix for.
+ * The plugin `constructed`, for example, adds no hosts, and fills only the groups that its file names or has a prefix
+ * for.
  */
 import { resolve, dirname } from 'node:path';
 import { findOtherSources } from '../ansible/environments/configured-sources.js';
@@ -21,6 +22,10 @@ import type { LoadedInventory } from '../inventory/pipeline.js';
 import type { UnreadSource } from '../analysis/names/unseen-setters.js';
 import type { LintedHosts } from './inputs.js';
 
+/**
+ * Gives the unread sources as `gaps`. `unread` names them for a message, and `findUnread` names the first that may
+ * provide a given host or group.
+ */
 export function describeUnread({
   format,
   files,
@@ -29,6 +34,8 @@ export function describeUnread({
   unreadSources,
   merged,
 }: OpenInventory): Pick<LintedHosts, 'unread' | 'findUnread' | 'gaps'> {
+  // Ansible's settings may name other sources beside a typed inventory. They were read only if they were `merged` with
+  // it.
   const isUnread = (name: string): boolean =>
     merged?.sourceFiles.some((source) => source.name === name) !== true;
   const names = [
@@ -55,12 +62,16 @@ function describeSource(files: Files, name: string): UnreadSource {
     label: someNames([name]),
     mayProvide: (kind, owner) => provided?.mayProvide(kind, owner) !== false,
     mayName: (variable) => words().has(variable),
+    // `constructed` puts a group into another only with `parent_group`. Any other source may do so.
     mayNest: !/^plugin:.*\bconstructed\b/m.test(text) || text.includes('parent_group'),
     mayChangeKnownHosts: true,
   };
 }
 
-/** The data of a typed inventory that is missing here: snapshots of host sources, and the states of upstreams. */
+/**
+ * The data of a typed inventory that is missing here: the snapshot of a host source, which is the saved list of its
+ * hosts, and the state of an upstream, which has the values that another inventory exports.
+ */
 function listUnreadData({ hostSources, inventory, workspace }: LoadedInventory): UnreadSource[] {
   const { groups, keyedGroups } = inventory.ansible;
   const unread: UnreadSource[] = [];
@@ -70,6 +81,7 @@ function listUnreadData({ hostSources, inventory, workspace }: LoadedInventory):
       mayProvide: () => true,
       mayName: () => true,
       mayNest: false,
+      // A host source only adds hosts, unless it `amends` existing ones.
       mayChangeKnownHosts: workspace.documents.some(({ source }) => source.text.includes('amends')),
     });
   // The values of an upstream decide only the groups that expressions make.

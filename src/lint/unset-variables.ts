@@ -1,4 +1,7 @@
-/** Finds declared variables that no layer, variables file, transport or expression ever sets. */
+/**
+ * Finds the variables that a typed inventory declares under `variables`, and that nothing ever sets: no `vars` or
+ * `defaults` of the inventory, no variables file, no `transport` of a host and no expression under `compose`.
+ */
 import { once } from '../base/data/memo.js';
 import { diagnostic } from '../base/diagnostics/diagnostic.js';
 import { transportNames } from '../inventory/model/transport-names.js';
@@ -14,10 +17,12 @@ import { isTemplate } from '../analysis/templates/convert-value.js';
 export function findUnsetVariables(linted: Linted, { files }: Partial<ProjectInputs>): Finding[] {
   const declared = linted.resolution.loaded.declarations?.variables.variables ?? [];
   if (declared.length === 0 || !hasHosts(linted)) return [];
-  const setters = linted.withNeighbours.map(setterOf);
+  // The neighbours are the other inventories that read the same files, and may set the variable too.
+  const setTests = linted.withNeighbours.map(createSetTest);
+  // A layer is one map of variables. That of a file which could not be read may set anything.
   const listFileLayers = once(() => files?.listLayers() ?? []);
   const isSet = (variable: DeclaredVariable): boolean =>
-    setters.some((setsVariable) => setsVariable(variable)) ||
+    setTests.some((setsVariable) => setsVariable(variable)) ||
     listFileLayers().some(({ vars, isUnread }) => isUnread === true || sets(vars, variable.keys));
   return declared
     .filter((variable) => !linted.mayBeUsedElsewhere(variable.span) && !isSet(variable))
@@ -32,18 +37,22 @@ export function findUnsetVariables(linted: Linted, { files }: Partial<ProjectInp
 }
 
 /** Returns a test for whether an inventory sets a declared variable anywhere. */
-function setterOf({ loaded }: Resolution): (variable: DeclaredVariable) => boolean {
+function createSetTest({ loaded }: Resolution): (variable: DeclaredVariable) => boolean {
   const { workspace, inventory } = loaded;
   const layers = variableLayers(workspace.files);
+  // `compose` and `transport` set variables, such as `ansible_port`, that stand in no map of variables.
   const generatedNames = new Set(inventory.ansible.compose.map(({ name }) => name));
-  const written = workspace.files.flatMap((file) => [...file.hosts, ...file.amendments]);
-  for (const { transport } of [...written, ...inventory.hosts.map((host) => host.definition)])
+  const writtenHosts = workspace.files.flatMap((file) => [...file.hosts, ...file.amendments]);
+  for (const { transport } of [...writtenHosts, ...inventory.hosts.map((host) => host.definition)])
     if (transport !== undefined)
       for (const name of transportNames(transport).keys()) generatedNames.add(name);
   return ({ keys }) => generatedNames.has(keys[0]) || layers.some((layer) => sets(layer, keys));
 }
 
-/** Whether a layer sets a path, or might set it because a parent is a template or is unknown. */
+/**
+ * Whether a map of variables sets a path such as `['db', 'port']`, or may, because a parent is a template or is
+ * unknown.
+ */
 function sets(layer: Node, keys: readonly string[]): boolean {
   let node: Node = layer;
   for (const key of keys) {

@@ -1,9 +1,12 @@
 /**
- * Finds tags that no host has, directly or through other tags, and services that no host gets.
- * A service that is assigned with `state: absent` counts as used.
+ * Finds the tags of a typed inventory that no host has, directly or through other tags, and the services that no host
+ * gets. A service that is assigned with `state: absent` counts as used.
  *
- * `ansible.group_variables` is the setting under which the `vars` of a tag are variables of its group too, so that a
- * host which a play adds to that group gets them.
+ * Each tag becomes a group in Ansible, so a tag without hosts may still be needed: a play may name its group, or add
+ * hosts to it with `group_by` or `add_host`. Such a host gets the `defaults` of the tag. With the setting
+ * `ansible.group_variables`, it gets the `vars` too.
+ *
+ * A finding is `removable` if `--fix` may delete the definition, and otherwise `plain`.
  */
 import { diagnostic, type Diagnostic } from '../base/diagnostics/diagnostic.js';
 import type { Tag } from '../inventory/model/inventory.js';
@@ -48,12 +51,12 @@ export function findUnusedTags(linted: Linted): RuleFinding[] {
   const isAmended = inAnyInventory(linted, listAmendedTags);
   const includersOf = includersByName(unused);
   const [otherSource] = unused.length === 0 ? [] : linted.findOtherSources();
-  /** The help for a tag that `--fix` must not remove. */
+  /** Returns the help for a tag that `--fix` must not remove, and undefined if removing it is safe. */
   const findCaution = (tag: Tag, includers: readonly Tag[]): string | undefined => {
     if (otherSource !== undefined)
       return `remove it, unless another source such as \`${otherSource}\` adds hosts to its group`;
     if (isAmended(tag)) return 'add it to a host, or remove it together with its amendments';
-    // A host that a play adds to the group gets the `defaults`, and under `group_variables` the `vars` too.
+    // The tag may pass `vars` on if it has some, includes other tags, or is included by one.
     const mayPassVars = tag.vars !== undefined || tag.includes.length + includers.length > 0;
     const wouldPassValues =
       (ansible.groupVariables !== undefined && mayPassVars) ||
@@ -61,6 +64,7 @@ export function findUnusedTags(linted: Linted): RuleFinding[] {
     return wouldPassValues ? 'remove it, unless a play adds hosts to its group' : undefined;
   };
   return unused.map((tag) => {
+    // A target is a place in the project that relies on the group, such as the `hosts` of a play.
     const target = findTagTarget(linted, tag);
     if (target !== undefined) return reportTargeted(linted, tag, target);
     const includers = [...(includersOf.get(tag.name) ?? [])];
@@ -86,12 +90,15 @@ function listTagsInPatterns({ loaded: { inventory } }: Resolution): readonly Tag
     .flatMap(({ value }) => inventory.tags.get(value) ?? []);
 }
 
-/** An amended tag cannot be removed alone, since an amendment without its tag is an error. */
+/**
+ * The tags that another definition amends. They cannot be removed alone, since an amendment without its tag is an
+ * error.
+ */
 function listAmendedTags({ loaded }: Resolution): readonly Tag[] {
   return [...loaded.inventory.tags.values()].filter(({ amended }) => amended);
 }
 
-/** Disabled hosts count. Hosts with equal tags share one list, which is read only once. */
+/** The tags of all hosts, also of disabled ones. Hosts with equal tags share one list, which is read only once. */
 function listTagsOfHosts({ resolved }: Resolution): readonly Tag[] {
   const { hosts } = resolved.withDisabled ?? resolved;
   return [...new Set(hosts.map(({ tags }) => tags))].flat();
@@ -116,7 +123,10 @@ function passesDefaults(linted: Linted, tag: Tag): boolean {
   return listWithIncluded(inventoryOf(linted), tag).some(({ defaults }) => defaults !== undefined);
 }
 
-/** Reports a tag without hosts whose group the project uses, or may use. It cannot simply be removed. */
+/**
+ * Reports a tag without hosts whose group the project relies on at `span`, so that it cannot simply be removed.
+ * `isCertain` is false if the name there is computed, and `isFile` is true if the place is only a file in `group_vars`.
+ */
 function reportTargeted(
   linted: Linted,
   tag: Tag,
@@ -135,8 +145,8 @@ function reportTargeted(
       : 'add it to a host, or remove it together with that use';
     return plain(report('its group is used here', help));
   }
-  // These findings are joined (`fold`), because an imported project may have many empty groups: one finding for all
-  // groups that have only a file, and one for each computed name that may read groups.
+  // An imported project may have many empty groups, so findings with the same `fold.key` are printed as one: one for
+  // all groups that have only a file, and one for each computed name that may read groups.
   const describe = (names: readonly string[]): string => `no host has the tags ${someNames(names)}`;
   return {
     diagnostic: isFile
@@ -191,8 +201,11 @@ function includersByName(tags: readonly Tag[]): ReadonlyMap<string, ReadonlySet<
 }
 
 /**
- * Returns a test for whether a tag or service is unused. It is used if `listUsed` gives it, if a future row of a host
- * source may get it, if an unknown inventory may read its file, or if an alias refers to a value inside it.
+ * Returns a test for whether a tag or service is unused. It is used in each of these cases:
+ * - `listUsed` gives it, for this inventory or for another that reads the same files.
+ * - A host that is later added to the data of a host source may get it.
+ * - An unknown inventory may read its file.
+ * - It holds a YAML anchor, to which an alias may refer.
  */
 function createUnusedTest(
   linted: Linted,

@@ -1,7 +1,7 @@
 /**
- * Finds types that no export, declared variable or host source uses, directly or through other types. Other
- * inventories can refer to the types too, so nothing is reported if this inventory has exports and
- * may have unknown consumers.
+ * Finds the entries under `types` in a typed inventory that no export, declared variable or host source uses, directly
+ * or through other types. An inventory that reads the exports of this one, a *consumer*, can refer to the types too. So
+ * nothing is reported if this inventory has exports and may have unknown consumers.
  */
 import { diagnostic } from '../base/diagnostics/diagnostic.js';
 import type { Resolution } from '../inventory/pipeline.js';
@@ -21,6 +21,7 @@ export function findUnusedTypes(linted: Linted): Finding[] {
   if (types.length === 0) return [];
   if (inventoryOf(linted).exports.length > 0 && mayHaveUnknownConsumers(linted)) return [];
   const externalNames = findConsumerUsage(linted).types;
+  // A type is also used if another inventory that reads the same files uses it.
   const isUsed = inAnyInventory(linted, (inventory) => [
     ...usedTypes(inventory, inventory === linted.resolution ? externalNames : []),
   ]);

@@ -1,6 +1,10 @@
 /**
- * The variables that Ansible itself may read to run a task, such as `ansible_port` or `ansible_shell_executable`. Any plugin
- * can bring more, so each name that starts with `ansible_` and that the project sets counts as an input of its tasks.
+ * Finds and evaluates the variables that Ansible itself may read to run a task, such as `ansible_port` or
+ * `ansible_shell_executable`, so that `diff` sees that `ansible_user: deploy` changes a task which never mentions it.
+ * Any plugin can bring more such variables, so each name that starts with `ansible_` and that the project sets counts.
+ *
+ * A `Viewpoint` is a host at a *step*, which is a task, or the start of a play, at one place of a run. A *layer* is one
+ * map of variables, such as the `vars` of a play or what a `set_fact` sets.
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import { reachableFrom } from '../../base/data/reachable.js';
@@ -27,7 +31,10 @@ import { containsTemplate } from '../templates/convert-value.js';
 import { wordsIn } from './words.js';
 import { askShared } from '../host-files/ask-shared.js';
 
-/** Only templates read `ansible_managed`, `ansible_env` and the other facts, and only the inventory reads `ansible_group_priority`. */
+/**
+ * Whether Ansible may read a variable to run a task. Only templates read `ansible_managed`, `ansible_env` and the other
+ * facts, and only the inventory reads `ansible_group_priority`.
+ */
 export function isReadByAnsible(name: string): boolean {
   return /^ansible_(?!(?:managed|env|group_priority)$)\w+$/.test(name) && !isCommonFact(name);
 }
@@ -41,6 +48,7 @@ export function readAnsibleVariables(
   read: ArgumentReader['read'],
   skipsInherited = false,
 ): readonly (readonly [string, Argument])[] {
+  // `askShared` computes its answer once for all hosts that are alike. Its second argument is the key of the cache.
   const names = skipsInherited
     ? askShared(viewpoint, listChangedSinceStart, listChangedSinceStart).split(' ').filter(Boolean)
     : listNames(viewpoint);
@@ -48,7 +56,8 @@ export function readAnsibleVariables(
     const written = readVariable(viewpoint, name);
     // The ssh socket that we generate for a jump host follows from the route and the address, which are inputs themselves.
     if (written === notSet || looksLikeRouteSocket(name, nodeOf(written))) return [];
-    // In a task, `ansible_facts` is a hole, whatever `set_fact` has put there.
+    // In a task, `ansible_facts` counts as unknown, whatever `set_fact` has put there, so it is read through
+    // `hostvars`.
     const code = name === 'ansible_facts' ? `hostvars[inventory_hostname].${name}` : name;
     const value = read(templateAt(nowhere, `{{ ${code} }}`), [name]);
     return value ? [[name, value] as const] : [];
@@ -56,32 +65,32 @@ export function readAnsibleVariables(
 }
 
 /**
- * The step for the start of a play stands for all its tasks, and may see what they set. This copy of it sees none of
- * that.
+ * A copy of the start of a play that sees nothing of what its tasks set. The start itself stands for all tasks of the
+ * play, and sees what they may set up to the time `until`.
  */
 export const beforeTasks = oncePerObject((start: Step): Step => ({ ...start, until: start.time }));
 
 /**
- * The names of these variables that may differ from the start of the play, joined by spaces. `ansible_user: "{{ login
- * }}"` also changes with `login`. Hosts that differ only in their addresses get the same answer, and so share their
- * calls.
+ * The names of Ansible's variables that may differ from the start of the play. `ansible_user: "{{ login }}"` also
+ * changes with `login`. The names are joined by spaces, because answers are compared by identity: hosts that differ
+ * only in their addresses get the same text, and so share what is computed from it.
  */
 function listChangedSinceStart(viewpoint: Viewpoint): string {
   const { step, host } = viewpoint;
   const start = { step: beforeTasks(step.run.steps[0] ?? step), host };
   const settings = listNames(viewpoint);
-  const names = withVariablesRead(start, settings);
-  // The *layers* are the maps through which plays, roles and tasks set these variables. For a catalog, a file that was
-  // not read sets nothing.
+  const dependencies = withVariablesRead(start, settings);
+  // Equal for two steps at which the same layers set these variables. A file that was not read is taken to set nothing.
   const keyOfLayers = (reader: Step): string =>
-    listAllLayers(listLayers(reader, host, names))
+    listAllLayers(listLayers(reader, host, dependencies))
       .flatMap((layer) => (layer.isUnread ? [] : step.run.interpreter.sharing.numberOf(layer)))
       .join();
-  // Mostly the step has the layers and the groups of the start, which spares reading each variable twice.
+  // A shortcut that spares reading each variable twice: nothing has changed if the step has the layers and the groups
+  // of the start, and no task with a computed name may have set one of the variables.
   const isUntouched =
     keyOfLayers(step) === keyOfLayers(start.step) &&
     membershipAt(viewpoint)(host) === membershipAt(start)(host) &&
-    !names.some((name) => mayBeComputed(step, name));
+    !dependencies.some((name) => mayBeComputed(step, name));
   if (isUntouched) return '';
   const hasChanged = (name: string): boolean =>
     keyOf(readVariable(viewpoint, name)) !== keyOf(readVariable(start, name));
@@ -90,23 +99,26 @@ function listChangedSinceStart(viewpoint: Viewpoint): string {
     .join(' ');
 }
 
-/** Some variables, and those that their templates may read, directly or not. Equal results are one list. */
+/**
+ * The given variables, and those that their templates may read, directly or not. Equal results are the same list
+ * object.
+ */
 function withVariablesRead(viewpoint: Viewpoint, names: readonly string[]): readonly string[] {
   const { project, keep } = viewpoint.step.run.interpreter;
   return askShared(viewpoint, `read by ${names.join()}`, (asked) => {
-    const all = [
+    const reached = [
       ...reachableFrom(names, (name) => {
         const node = nodeOf(readVariable(asked, name));
         return node && containsTemplate(node) ? wordsIn(project).ofValue(node) : [];
       }),
     ];
-    return keep(withVariablesRead, all.join(), () => all);
+    return keep(withVariablesRead, reached.join(), () => reached);
   });
 }
 
 /**
- * The names of these variables that may be set at a step. It may find too many, such as those that a later task sets. A
- * fact that `-e` gives is left out, since it stands for a gathered one.
+ * The names of Ansible's variables that may be set at a step. It may find too many, such as those that a later task
+ * sets. A fact that `-e` gives is left out, since it stands for a gathered one.
  */
 function listNames(viewpoint: Viewpoint): readonly string[] {
   const { step, host } = viewpoint;
@@ -122,6 +134,8 @@ function listNames(viewpoint: Viewpoint): readonly string[] {
 
 /** The names that `set_fact`, `add_host` and `include_vars` may set in a playbook. A registered result is no setting. */
 const listSetByTasks = oncePerObject((run: PlayRun): readonly string[] => {
+  // These logs have a *write* for each task that sets variables: `facts` for `set_fact` and `register`, `added` for
+  // `add_host`, and `loaded` for `include_vars`.
   const { facts, added, loaded } = run.state;
   const assigned = [facts, added].flatMap((log) =>
     log.find(allNames).flatMap((write) => {
@@ -146,6 +160,7 @@ function namesInStack(
   stack: Stack,
 ): readonly string[] {
   const search = (path: string): readonly string[] =>
+    // This matches a key such as `ansible_port:` or `"ansible_port":`.
     project.files.readIf(path)?.text.match(/\bansible_\w+(?=["']? *:)/g) ?? [];
   return keep(
     stack,

@@ -1,7 +1,12 @@
 /**
  * Lists what a text may read about hosts, through `hostvars`, `groups` and the hosts of the play, without evaluating
- * it. Each such thing is a *word*, a short string by which `diff` matches a change with the tasks that may read it:
- * `groups.web` gives `group web`, and `hostvars[db].port` gives `hostvars port`. `words.ts` has all other words.
+ * it. The result is a list of *words*: search keys by which `diff` finds the tasks that a change may affect.
+ *
+ *     groups.web           gives  `group web`
+ *     hostvars[db].port    gives  `hostvars port`, and `hostvars`, which stands for the set of all hosts and groups
+ *
+ * A text that reads the variable `port` of its own host has the word `port`. `words.ts` collects the words of that
+ * kind.
  */
 import type { TemplateForm } from '../../formats/jinja/template-files.js';
 import type { NamePattern } from '../jinja/name-pattern.js';
@@ -21,8 +26,9 @@ export function ofOtherHost(name: string): string {
 }
 
 /**
- * The word for the variables whose names fit a pattern, such as `*_services` for `name ~ '_services'`. It keeps the
- * longer fixed end, up to an underscore, so that a name fits only a few such words.
+ * The word for the variables that a computed name may mean, such as `*_services` for `name ~ '_services'`. `pattern`
+ * has the fixed texts around the computed parts. The word keeps either the fixed start or the fixed end, whichever is
+ * longer when cut at an underscore, so that a variable fits only a few such words.
  */
 export function wordOfPattern(pattern: NamePattern): string {
   const [first = '', last = ''] = [pattern[0], pattern.at(-1)];
@@ -34,19 +40,19 @@ export function wordOfPattern(pattern: NamePattern): string {
 
 /** The words of `wordOfPattern` that a name fits: `*`, `db_*` and `*_port` for `db_port`. */
 export function listPatternWords(name: string): Words {
-  const cuts = Array.from(name.matchAll(/_/g), ({ index }) => [
+  const startsAndEnds = Array.from(name.matchAll(/_/g), ({ index }) => [
     name.slice(0, index + 1) + anyVariable,
     anyVariable + name.slice(index),
   ]);
-  // In `vars['app-port']`, only the first word of the name is seen.
-  return [anyVariable, ...cuts.flat(), ...(/^\w+(?=\W)/.exec(name) ?? [])];
+  // A name such as `app-port` also fits `app`, which is all that is seen of it in `vars['app-port']`.
+  return [anyVariable, ...startsAndEnds.flat(), ...(/^\w+(?=\W)/.exec(name) ?? [])];
 }
 
 export function groupWord(name: string): string {
   return `group ${name}`;
 }
 
-/** The words for a read of anything about other hosts. `hostvars` alone stands for which hosts and groups there are. */
+/** The words for a read of anything about other hosts. */
 export const anyOfOtherHosts: Words = ['hostvars', ofOtherHost(anyVariable)];
 
 /**
@@ -55,8 +61,13 @@ export const anyOfOtherHosts: Words = ['hostvars', ofOtherHost(anyVariable)];
  */
 const boundHost = 'bound host';
 
-/** What a text reads through `hostvars`. `code` is its Jinja, which is only scanned if the text has no `form` or cannot be parsed. */
+/**
+ * What a text reads through `hostvars`. `code` is the Jinja in `text`, and `form` says how to parse the text. Without a
+ * `form`, or if parsing fails, `code` is searched with regular expressions.
+ */
 export function wordsOfHostvars(code: string, text: string, form: TemplateForm | undefined): Words {
+  // A template that sets `inventory_hostname` changes what `hostvars[inventory_hostname]` means in the files it
+  // includes.
   const mayBindForOthers =
     code.includes('inventory_hostname') && /\b(?:include|import|extends)\b/.test(code);
   if (!code.includes('hostvars') && !mayBindForOthers) return [];
@@ -73,13 +84,13 @@ export function wordsOfHostvars(code: string, text: string, form: TemplateForm |
 /** A host that reads its own entry, as in `hostvars[inventory_hostname].port`, just reads the variable `port`. */
 function wordsOfRead({ name = anyVariable, isOfSameHost }: HostvarsRead): Words {
   if (!isOfSameHost) return ['hostvars', ofOtherHost(name)];
-  // Each entry also has all groups.
+  // The entry of a host also has `groups`, so a read of that key, or of any key, sees all hosts and groups.
   return name === anyVariable || name === 'groups' ? ['hostvars', name] : [name];
 }
 
 /**
- * Adds `anyOfOtherHosts` to the joint words of a template and the files that it includes, if one of them binds a name
- * to a host. Another of these files may read anything through that name.
+ * Takes the joint words of a template and the files that it includes. If one of these files gives a name to the entry
+ * of a host, another may read anything through that name, so `anyOfOtherHosts` is added.
  */
 export function withSharedHosts(words: Words): Words {
   const isShared =
@@ -121,6 +132,7 @@ type ScannedRead = { readonly kind: 'name'; readonly name: string } | { readonly
 export function scanReadsOfHosts(code: string): readonly ScannedRead[] {
   if (!code.includes('hostvars')) return [];
   const chains = code.match(extractedRead) ?? [];
+  // The code without the reads whose names are known.
   const rest = code
     .replaceAll(extractedRead, '')
     .replaceAll(fixedRead, (read) => read.slice('hostvars'.length));

@@ -1,7 +1,12 @@
 /**
- * Finds the environments that changed files can affect, for `affected` and `--changed`. An environment is a list of sources
- * that Ansible merges, such as those of staging. This lists the paths that each one depends on, such as its inventory
- * files, variables folders and `ansible.cfg`, and compares them with the changed paths. Nothing runs, not even Ansible.
+ * Finds the environments that changed files can affect, for `affected` and `--changed`. An environment is a list of
+ * inventory sources that Ansible merges, such as those of staging:
+ *
+ *     staging/group_vars/web.yml    affects staging, in the role `variables`
+ *     ansible.cfg                   affects each environment that uses it, in the role `settings`
+ *
+ * A *role* here is no role of Ansible, but the reason for a dependency. This file lists the paths that each environment
+ * depends on, and compares them with the changed paths. Nothing runs, not even Ansible.
  */
 import { listExtraFiles } from '../../ansible/vars-files/extra-vars.js';
 import { dirname, isAbsolute, join } from 'node:path';
@@ -23,7 +28,7 @@ import { environmentOf } from './member.js';
 import { varsFoldersIn } from '../vars-use/vars-paths.js';
 import { listInFolder } from '../playbooks/collections.js';
 
-/** A changed file, by its display name. Its `role` is no role of Ansible, but says why an environment depends on it. */
+/** A changed file, by its display name, with the reason why an environment depends on it. */
 export interface AffectingFile {
   readonly file: string;
   readonly role: Role;
@@ -61,9 +66,11 @@ export function affectedEnvironments(
   { playbooks = [], readsPlays = false, machine = present.system }: PlayScope = {},
 ): ReadonlyMap<Environment, readonly AffectingFile[]> {
   if (changed.length === 0) return new Map();
+  // A removed file must be found to count as a dependency, so the search sees it as if it still existed.
   const system = withRemovedFiles(present.system, changed);
   const hasRemovals = system !== present.system;
   const files = hasRemovals ? openFiles(system, present.texts) : present;
+  // Gives the changed paths that concern a dependency.
   const changesAt = changeFinder(system, changed);
   const search: AffectedSearch = {
     files,
@@ -83,20 +90,20 @@ export function affectedEnvironments(
     }
     return { environment, roles };
   });
-  // Then, with `readsPlays`, it also gets the changed files that any play of its project may use. A file that some
-  // environment has in another role than `play`, such as its inventory, is left out of these.
-  const isOwned = (path: string): boolean =>
+  // Then, with `readsPlays`, it also gets the changed files that any play of its project may use. A file that belongs
+  // to some environment, such as its inventory, is not counted as a file of the plays.
+  const isFileOfEnvironment = (path: string): boolean =>
     changes.some(({ roles }) => (roles.get(path) ?? 'play') !== 'play');
   const listChangedPlayFiles = search.plays.among(
-    readsPlays ? changed.filter((path) => !isOwned(path)) : [],
+    readsPlays ? changed.filter((path) => !isFileOfEnvironment(path)) : [],
   );
   return new Map(
     changes.flatMap(({ environment, roles }) => {
       for (const path of listChangedPlayFiles(environment)) roles.set(path, 'play');
-      const causes = [...roles]
+      const affecting = [...roles]
         .map(([path, role]) => ({ file: displayName(system, path), role }))
         .sort((a, b) => byCodePoint(a.file, b.file));
-      return causes.length === 0 ? [] : [[environment, causes] as const];
+      return affecting.length === 0 ? [] : [[environment, affecting] as const];
     }),
   );
 }
@@ -126,7 +133,10 @@ function listDependencies(search: AffectedSearch, environment: Environment): Dep
   ];
 }
 
-/** The files of the sources. A source that is a list of hosts, such as `web1,web2`, has none. */
+/**
+ * The files of the sources. A source that is a list of hosts, such as `web1,web2`, has none. A dangling link in a
+ * folder counts only if files were removed, since it may have led to one.
+ */
 function listInventoryFiles(
   { files, hasRemovals }: AffectedSearch,
   { sources, config }: Environment,
@@ -138,7 +148,10 @@ function listInventoryFiles(
   );
 }
 
-/** The removed files beside an environment that a search has found. Each may have been one of its sources. */
+/**
+ * The removed files in the folder of an environment that was discovered, and not named. Each may have been one of its
+ * sources.
+ */
 function listRemovedSiblings(
   { files: { system }, hasRemovals, isRemoved }: AffectedSearch,
   { sources: [source], typed, origin }: Environment,

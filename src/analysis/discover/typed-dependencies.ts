@@ -1,7 +1,9 @@
 /**
- * The files and folders that a typed inventory depends on. They are recorded while it is loaded, so
- * includes, globs, links and upstreams follow the loader's own rules. Files that are referenced but
- * not loaded, such as templates and states, are added afterwards. No state is read.
+ * Lists the files and folders that a typed inventory depends on, so that `affected` can match them with changed files.
+ * Each list of paths comes with its reason, as in `['template', ['/project/nginx.conf.j2']]`.
+ *
+ * The paths are recorded while the inventory is loaded, so includes, globs and links follow the loader's own rules.
+ * Files that are named but not loaded, such as templates, are added afterwards.
  */
 import { basename, dirname } from 'node:path';
 import { readPlaySettings } from '../../ansible/vars-files/play-settings.js';
@@ -24,19 +26,22 @@ interface TypedDependencies {
   /** The files that the inventory itself names. */
   readonly own: Dependencies;
   /**
-   * *Upstreams* are the other inventories whose exported values this one reads, from their *state* files. This has every
-   * file that loading has read, which includes those of the upstreams, and their states.
+   * The files of the *upstreams*, which are the other inventories whose exported values this one reads. It has every
+   * file that loading has read, and the paths of the upstreams' *state* files, which hold those values and are not
+   * opened here.
    */
   readonly ofUpstreams: Dependencies;
   readonly services: readonly Service[];
 }
 
 export function listTypedDependencies(store: FileStore, inventory: string): TypedDependencies {
-  // These include missing files, and both possible file names of each upstream.
+  // The files that the loader opens or looks for. These include missing files, and both possible file names of each
+  // upstream.
   const readPaths = new Set<string>();
   // The folders that a glob could not search.
   const missingFolders: string[] = [];
-  // Sees each question that the loader asks the file system. The answer `null` means that the path does not exist.
+  // The callback sees each question that the loader asks the file system: the `kind` of a path, or the `names` in a
+  // folder. The answer `null` means that the path does not exist.
   const system = recordReads(store.system, ({ question, path, answer }) => {
     if (question === 'kind' && (answer === null || hasInventoryName(path))) readPaths.add(path);
     if (question === 'names' && answer === null) missingFolders.push(path);
@@ -54,7 +59,9 @@ export function listTypedDependencies(store: FileStore, inventory: string): Type
   const upstreamFolders = workspace.files
     .flatMap((file) => file.upstreams)
     .flatMap(({ directory }) => pathOf(directory));
-  const upstreams = [...readPaths].filter((path) => path !== inventory && hasInventoryName(path));
+  const upstreamFiles = [...readPaths].filter(
+    (path) => path !== inventory && hasInventoryName(path),
+  );
   return {
     services,
     own: [
@@ -70,7 +77,10 @@ export function listTypedDependencies(store: FileStore, inventory: string): Type
     ofUpstreams: [
       ['upstream', [...readPaths]],
       ['upstream', upstreamFolders.filter((folder) => store.system.kindOf(folder) !== 'folder')],
-      ['upstream', upstreams.flatMap((path) => stateOf(readDeclarations(store, path).value[0]))],
+      [
+        'upstream',
+        upstreamFiles.flatMap((path) => stateOf(readDeclarations(store, path).value[0])),
+      ],
     ],
   };
 }
@@ -79,6 +89,7 @@ function hasInventoryName(path: string): boolean {
   return inventoryNames.some((name) => name === basename(path));
 }
 
+/** The templates and the files to copy that the services name, and the files that these templates include. */
 function listTemplates(
   system: System,
   inventory: string,

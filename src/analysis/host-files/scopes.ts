@@ -1,7 +1,13 @@
 /**
- * Opens the *scopes* of a task: the names that its templates can read on a host. The values come from the interpreter
- * of plays, so they include the variables of plays and roles, and what earlier tasks have set. A value that only a run
- * decides becomes a hole (`undecided.ts`), and each name that nothing sets is recorded.
+ * Gives the templates of a task their variables on one host. The result is a *scope*, in which the Jinja engine looks
+ * names up. It has the variables of the inventory, plays and roles, and what earlier tasks have set:
+ *
+ *     {{ port }}             the written value
+ *     {{ probe.stdout }}     a *hole*, which is a placeholder for a value that only a run decides
+ *     {{ prot }}             undefined, and recorded as a name that nothing sets
+ *
+ * A hole has *inputs*: the texts that its value depends on, by which `diff` tells whether it may have changed.
+ * `decisive(label, text)` makes one. A `Viewpoint` is a host at a *step*, which is a task at one place of a run.
  */
 import { memo, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import { rawOfNode } from '../../inventory/expr/convert.js';
@@ -30,7 +36,7 @@ import type { Tracer } from './trace-writers.js';
 import { createTracer, type SharedTraces } from './undecided.js';
 import { listUnread } from './unread.js';
 
-/** Use them within one computation for one host, since they remember what they have read. */
+/** Opens scopes. Use one such object within one computation for one host, since it remembers what it has read. */
 export interface Scopes extends Tracer {
   /** The names that a step has read so far, and that nothing sets. */
   readonly unsetAt: (step: Step) => Set<string>;
@@ -39,31 +45,34 @@ export interface Scopes extends Tracer {
 }
 
 /**
- * `finderOf` gives the files that the lookups of a step read. `findShared` gives the cached trace of an earlier task.
+ * `finderOf` gives the files that the lookups of a step read. `findShared` gives the cached inputs of an earlier task.
  */
 export function createScopes(
   engine: Engine,
   finderOf: ScopeContext['finderOf'],
   findShared: SharedTraces = () => undefined,
 ): Scopes {
-  // By step and host. The scopes of all items of a loop share the written values, and one without `locals` is kept whole.
+  // The cache, by step and host. `locals` are variables such as `item`, so each item of a loop gets a scope of its own,
+  // and these share only the written values. The scope without `locals` is cached whole, as `plain`.
   const opened = new Map<Step, Map<string, WrittenValues & { plain?: TemplateScope }>>();
   const open: Scopes['open'] = (viewpoint, locals) => {
     const { step, host } = viewpoint;
     const values = memo(
       memo(opened, step, () => new Map()),
       host,
-      () => openLookups(viewpoint),
+      () => openWrittenValues(viewpoint),
     );
-    // A loop does not see the variables that keywords such as `remote_user` set.
+    // The scope that evaluates a `loop` lacks the variables that keywords such as `remote_user` set. If the task has
+    // such keywords, that scope is not the plain one.
     const isPlain =
       locals === undefined && !(viewpoint.ignoresKeywords && hasKeywordVariables(step));
     const openScope = (): TemplateScope =>
-      openTask(context, viewpoint, locals ?? new Map(), values);
+      openTaskScope(context, viewpoint, locals ?? new Map(), values);
     return isPlain ? (values.plain ??= openScope()) : openScope();
   };
   const unset = new Map<Step, Set<string>>();
-  // An item of an include is evaluated at that include, but only when a task inside reads it.
+  // The names that are missed inside a loop are recorded at its outermost task, because an item of an include is
+  // evaluated at that include, but only when a task inside reads it.
   const unsetAt: Scopes['unsetAt'] = (step) =>
     memo(unset, findOuterLoop(step) ?? step, () => new Set());
   const hasReadHostvars = (step: Step): boolean => hostvarsOf(engine).has(step);
@@ -96,14 +105,14 @@ interface WrittenValues {
   readonly magicOf: (name: string) => Value | undefined;
 }
 
-function openLookups(viewpoint: Viewpoint): WrittenValues {
+function openWrittenValues(viewpoint: Viewpoint): WrittenValues {
   return {
     valueOf: oncePerKey((name) => read(viewpoint, name)),
     magicOf: oncePerKey((name) => readMagic(viewpoint, name)),
   };
 }
 
-function openTask(
+function openTaskScope(
   context: ScopeContext,
   viewpoint: Viewpoint,
   locals: ReadonlyMap<string, Raw>,
@@ -111,8 +120,9 @@ function openTask(
 ): TemplateScope {
   const { engine, scopes } = context;
   /**
-   * The value for the Jinja engine, a `Raw`, of a magic variable, an undecided one or a default. Undefined for a
-   * variable with a known written value, which the evaluator takes from `get` below.
+   * The value for the Jinja engine (a `Raw`) of one of Ansible's own variables, of one that only a run decides, or of
+   * one that gets a default. Undefined for a variable with a known written value, which the engine takes from `get`
+   * below.
    */
   const findRaw = oncePerKey((name): Raw | undefined => {
     const magic = findMagic(engine, viewpoint, name, magicOf(name));
@@ -131,6 +141,7 @@ function openTask(
     lacks: (name) => magicOf(name) === notSet,
     replacesMagic: (name) => magicOf(name) === undefined,
     openFinder: context.finderOf(step),
+    // The engine asks `getRaw` first, and `get` only if that gives undefined.
     getRaw(name) {
       // The evaluator builds these two itself.
       if (name === 'groups' || name === 'hostvars') return locals.get(name);
@@ -154,7 +165,10 @@ function openTask(
  */
 export const missedFact = decisive('what it gets for a fact', 'a fact that is no variable');
 
-/** Records that a template has missed a name. `otherHost` is empty unless it was read through `hostvars`. */
+/**
+ * Records that a template has read a name that nothing sets. `otherHost` is empty unless it was read through
+ * `hostvars`. `listSetters` gives what may set the name all the same, such as an encrypted file.
+ */
 function noteUnset(
   engine: Engine,
   name: string,
@@ -166,8 +180,8 @@ function noteUnset(
 }
 
 /**
- * Converts the value of a magic variable. A known one is not recorded as an input, since the names of hosts, groups and
- * folders are no secrets.
+ * Converts the value of a magic variable, one that Ansible sets itself, for the Jinja engine. An unknown value becomes
+ * a hole. A known one is not recorded as an input, since the names of hosts, groups and folders are no secrets.
  */
 function findMagic(
   engine: Engine,
@@ -189,7 +203,7 @@ function findMagic(
   ]);
 }
 
-/** A value that only a run knows. An expression that reads it gets these inputs, and ends as a hole. */
+/** Makes a hole. Once an expression reads it, the inputs are recorded, and the evaluation of that expression ends. */
 function holeOf(engine: Engine, reason: string, inputs: Inputs): Raw {
   return deferred(() => {
     engine.note(inputs);
@@ -197,7 +211,7 @@ function holeOf(engine: Engine, reason: string, inputs: Inputs): Raw {
   });
 }
 
-const managed = { type: 'string', env: [], ini: ['defaults.ansible_managed'] } as const;
+const managedSetting = { type: 'string', env: [], ini: ['defaults.ansible_managed'] } as const;
 
 /** What Ansible gives a name that nothing sets. */
 function findDefault(engine: Engine, viewpoint: Viewpoint, name: string): Raw | undefined {
@@ -209,7 +223,8 @@ function findDefault(engine: Engine, viewpoint: Viewpoint, name: string): Raw | 
     return textOf(node) ?? unknownFor('run-time', 'only a run sets it');
   }
   if (name === 'ansible_managed') {
-    const text = project.files.all.config().get(managed)?.value ?? 'Ansible managed';
+    const text = project.files.all.config().get(managedSetting)?.value ?? 'Ansible managed';
+    // Ansible fills in placeholders such as `{host}` and `%Y`.
     return /[{%]/.test(text)
       ? holeOf(engine, 'it has the time or place of the run', [decisive(name, text)])
       : text;
@@ -223,7 +238,7 @@ function findDefault(engine: Engine, viewpoint: Viewpoint, name: string): Raw | 
 /** The `hostvars` of each step that has read it. All hosts that run a step see the same there. */
 const hostvarsOf = oncePerObject((_engine: Engine) => new Map<Step, OtherVariables>());
 
-/** A host in `hostvars` has the variables of the inventory, and those that tasks have set. */
+/** Builds `hostvars` for a step. Each host in it has the variables of the inventory, and those that tasks have set. */
 function openHostvars(
   { engine, scopes, finderOf }: ScopeContext,
   step: Step,

@@ -1,6 +1,12 @@
 /**
- * A name that nothing visible sets may still be defined in a run. This file lists what may set it: a file that could
- * not be read, a missing role, a module or plugin that returns facts, or an earlier run.
+ * Says whether a variable that nothing visible sets may still be defined in a run, and lists what may set it: a file
+ * that could not be read, a missing role, a module or plugin that returns facts, or an earlier run.
+ *
+ * If nothing sets `token` and the host has an encrypted `group_vars/web/vault.yml`, the answer for `token` is that
+ * file. It is given as an `Input`, a name with a text, so that `diff` can see whether it has changed.
+ *
+ * A `Viewpoint` is a host at a *step*, which is a task at one place of a run. A *gap* is the record of a role or file
+ * that a play needs and that could not be read.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { isVaultText } from '../../base/secrecy/vault-text.js';
@@ -26,7 +32,7 @@ import { firstOfEach } from '../../base/data/distinct.js';
 import { listOwnGaps } from '../traces/values.js';
 
 /** Stands for a possible setter whose text we do not have. */
-const unseen: Input = { kind: 'unread', name: '', text: '' };
+const unseenSetter: Input = { kind: 'unread', name: '', text: '' };
 
 /**
  * The possible setters of a name, as inputs. Empty if it is certainly undefined. `isTask` is false for a read through
@@ -34,8 +40,9 @@ const unseen: Input = { kind: 'unread', name: '', text: '' };
  */
 export function listUnread(viewpoint: Viewpoint, name: string, isTask: boolean): Inputs {
   const { step } = viewpoint;
+  // `isComplete` is false if a source of the inventory was not read.
   const isAllSeen = step.run.interpreter.hosts.isComplete && !mayBeSetUnseen(step, name);
-  return [...listUnreadFiles(viewpoint, isTask), ...(isAllSeen ? [] : [unseen])];
+  return [...listUnreadFiles(viewpoint, isTask), ...(isAllSeen ? [] : [unseenSetter])];
 }
 
 /** The missing roles and unread files of a host, which may set any name. */
@@ -43,8 +50,8 @@ function listUnreadFiles(viewpoint: Viewpoint, isTask: boolean): Inputs {
   const { step, host } = viewpoint;
   const { project } = step.run;
   const { files } = project;
-  const ofPlays = [...listMetGaps(step.run, host), ...(isTask ? listUnreadLayers(viewpoint) : [])];
-  const describe = (path: string): Inputs[number] => {
+  const gaps = [...listMetGaps(step.run, host), ...(isTask ? listUnreadLayers(viewpoint) : [])];
+  const toInput = (path: string): Inputs[number] => {
     const source = files.admits(path) ? files.all.read(path) : undefined;
     return {
       kind: 'unread',
@@ -53,9 +60,9 @@ function listUnreadFiles(viewpoint: Viewpoint, isTask: boolean): Inputs {
     };
   };
   return [
-    ...listUnreadInInventory(viewpoint).map(describe),
-    ...ofPlays.map(({ kind, span }) =>
-      kind === 'encrypted' ? describe(span.source.path) : unseen,
+    ...listUnreadInInventory(viewpoint).map(toInput),
+    ...gaps.map(({ kind, span }) =>
+      kind === 'encrypted' ? toInput(span.source.path) : unseenSetter,
     ),
   ];
 }
@@ -68,17 +75,18 @@ export function listUnreadInInventory(viewpoint: Viewpoint): readonly string[] {
 }
 
 /**
- * The *gaps* that a host has met so far: the roles and files that its plays could not read. The answer is cached under
- * the number of all gaps, since a file that is parsed later may add one.
+ * The gaps that a host has come to in this play and the earlier ones. The answer is cached under the number of all
+ * gaps, since a file that is parsed later may add one. Hosts that are alike share it.
  */
 function listMetGaps(run: PlayRun, host: string): readonly Gap[] {
   const { keep, sharing } = run.interpreter;
   const { runs } = run.state;
-  let count = 0;
-  for (let index = 0; index <= run.index; index++) count += runs[index]?.gaps.length ?? 0;
-  return keep(run.gaps, count, () =>
+  let gapCount = 0;
+  for (let index = 0; index <= run.index; index++) gapCount += runs[index]?.gaps.length ?? 0;
+  return keep(run.gaps, gapCount, () =>
     sharing.share((asked) =>
-      // A play may have hundreds of gaps, and each undefined name keeps the list. So one stands for all that are not encrypted.
+      // A play may have hundreds of gaps, and each undefined name keeps the list. Only encrypted files give distinct
+      // inputs, so one gap stands for all the others.
       firstOfEach(listOwnGaps({ gaps: listGapsUpTo(run) }, asked), (gap) =>
         gap.kind === 'encrypted' ? gap : 'other',
       ),
@@ -91,7 +99,7 @@ function listUnreadLayers({ step, host }: Viewpoint): readonly Gap[] {
   return listAllLayers(listLayers(step, host, [noName])).flatMap(({ gap }) => gap ?? []);
 }
 
-/** No variable has this name, so only the layers that cannot be read may set it. */
+/** No variable has this name, so asking who may set it gives only the files that cannot be read. */
 const noName = '\0';
 
 /** Whether a run may have the name from elsewhere: from a module or plugin, from a cache, or from a playbook that imports this one. */
@@ -99,21 +107,22 @@ function mayBeSetUnseen({ run, time }: Step, name: string): boolean {
   const { project, flags, keep } = run.interpreter;
   // If the user has named the playbooks and flags, nothing runs before them, and only the cache of facts is left.
   const isWholeRun = project.isNamed && flags !== undefined;
-  const setters = listSetters(project).get(name) ?? [];
+  const setters = indexSetFacts(project).get(name) ?? [];
   // A `set_fact` anywhere in the project may have run earlier. Before a whole run, only one with `cacheable` counts.
   if (setters.some(({ task }) => !isWholeRun || flagOf(nodeAt(task.args, 'cacheable')) === true))
     return true;
   const plugins = listOwnPlugins(project);
   const returnsFacts = ({ task }: Step): boolean => {
     const module = (task && findModule(task.node)?.key.split('.').at(-1)) ?? '';
-    const builtIn = factOfModule.get(task?.action === 'include_vars' ? task.action : module);
-    if (builtIn !== undefined) return builtIn === name;
+    const onlyFact = factOfModule.get(task?.action === 'include_vars' ? task.action : module);
+    if (onlyFact !== undefined) return onlyFact === name;
+    // A module such as `docker_facts`, and any module or action of the project itself, may return any name.
     return (
       /_(?:facts|vars)$/.test(module) || plugins.modules.has(module) || plugins.actions.has(module)
     );
   };
   /** The time of the first task of a play that may return the name as a fact. */
-  const findFirst = (earlier: PlayRun): number =>
+  const findFirstTime = (earlier: PlayRun): number =>
     keep(
       earlier,
       `returns ${name}`,
@@ -121,13 +130,13 @@ function mayBeSetUnseen({ run, time }: Step, name: string): boolean {
     );
   return (
     plugins.hasVarsPlugin ||
-    run.state.runs.some((earlier) => earlier.index <= run.index && findFirst(earlier) <= time)
+    run.state.runs.some((earlier) => earlier.index <= run.index && findFirstTime(earlier) <= time)
   );
 }
 
 /**
- * The built-in modules whose names end in `_facts` or `_vars`, each with the one variable without `ansible_` that it
- * sets. The name is empty if there is none, or if the interpreter follows the module itself.
+ * Maps the built-in modules whose names end in `_facts` or `_vars` to the one variable without `ansible_` that each
+ * sets. The text is empty if there is none, or if the variables of the module are known anyway, as for `include_vars`.
  */
 const factOfModule: ReadonlyMap<string, string> = new Map([
   ['package_facts', 'packages'],
@@ -137,7 +146,7 @@ const factOfModule: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** The `set_fact` tasks of the project, by the names that they set. */
-const listSetters = oncePerObject((project: Project) => {
+const indexSetFacts = oncePerObject((project: Project) => {
   const tasks = listDistinctScopes(project).flatMap((scope) =>
     listTasks(project, scope, (text) => text.includes('set_fact')),
   );

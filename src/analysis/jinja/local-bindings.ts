@@ -11,6 +11,7 @@ import {
   type JinjaStatement,
 } from '../../formats/jinja/template-files.js';
 import { collectFromExpressions } from './parse-code.js';
+
 interface Binding {
   readonly value: JinjaNode;
   /**
@@ -20,44 +21,58 @@ interface Binding {
   readonly part: ValueKeys;
 }
 
+type NameNode = JinjaNode & { type: 'name' };
+
 /**
- * Every `set` before the name counts, since each may stand in a branch. A loop or macro that binds the name hides the
- * earlier ones.
+ * Lists what may give its value to one use of a name. Every `set` before the use counts, since each may stand in a
+ * branch. A loop or macro that binds the name hides the earlier bindings.
  */
 export function listBindings(
   statements: readonly JinjaStatement[],
-  { name, start }: JinjaNode & { type: 'name' },
+  use: NameNode,
 ): readonly Binding[] {
+  const { name, start } = use;
   let bindings: Binding[] = [];
-  walkStatements(statements, (outer) => {
-    if (outer.type === 'for' || outer.type === 'set') {
-      const { names } = outer.targets;
-      const value = outer.type === 'for' ? outer.iterable : outer.value;
+  walkStatements(statements, (statement) => {
+    if (statement.type === 'for' || statement.type === 'set') {
+      const { names } = statement.targets;
+      const value = statement.type === 'for' ? statement.iterable : statement.value;
       if (!names.includes(name) || value.end > start) return;
-      if (outer.type === 'for') bindings = [];
+      if (statement.type === 'for') bindings = [];
       bindings.push({
         value,
         part: names.length === 1 ? [] : [names[0] === name ? 'key' : 'value'],
       });
     }
-    // `of file` wraps the statements that mostly occur in template files, such as `macro`.
-    const macro =
-      outer.type === 'of file' && outer.statement.type === 'macro' ? outer.statement : undefined;
-    const position = macro?.parameters.findIndex((parameter) => parameter.name === name) ?? -1;
-    if (macro === undefined || position < 0) return;
-    // The parameter counts only if the name stands in the body of this macro.
-    if (!collectFromExpressions(macro.body, (node) => node.start).includes(start)) return;
-    const passed = collectFromExpressions(statements, (node) =>
-      node.type === 'call' && node.callee.type === 'name' && node.callee.name === macro.name
-        ? (node.args.positional[position] ??
-          node.args.named.find((argument) => argument.name === name)?.value ??
-          [])
-        : [],
-    );
-    // A parameter gets its default value, or what any call of the macro passes for it.
-    bindings = [macro.parameters[position]?.fallback ?? [], passed]
-      .flat()
-      .map((value) => ({ value, part: [] }));
+    bindings = bindParameter(statement, use, statements) ?? bindings;
   });
   return bindings;
+}
+
+/**
+ * The values of a macro's parameter: its default, and what any call in `template` passes for it. Undefined unless the
+ * statement is a macro that has the name as a parameter, and the use in its body.
+ */
+function bindParameter(
+  outer: JinjaStatement,
+  { name, start }: NameNode,
+  template: readonly JinjaStatement[],
+): Binding[] | undefined {
+  // `of file` wraps the statements that mostly occur in template files, such as `macro`.
+  const macro =
+    outer.type === 'of file' && outer.statement.type === 'macro' ? outer.statement : undefined;
+  const position = macro?.parameters.findIndex((parameter) => parameter.name === name) ?? -1;
+  if (macro === undefined || position < 0) return undefined;
+  const startsInBody = collectFromExpressions(macro.body, (node) => node.start);
+  if (!startsInBody.includes(start)) return undefined;
+  const passed = collectFromExpressions(template, (node) =>
+    node.type === 'call' && node.callee.type === 'name' && node.callee.name === macro.name
+      ? (node.args.positional[position] ??
+        node.args.named.find((argument) => argument.name === name)?.value ??
+        [])
+      : [],
+  );
+  return [macro.parameters[position]?.fallback ?? [], passed]
+    .flat()
+    .map((value) => ({ value, part: [] }));
 }

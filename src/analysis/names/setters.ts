@@ -1,6 +1,7 @@
 /**
- * Finds the setters of a variable, which are its definitions in files that the inventory or a play loads, and the reads
- * that none of them reaches. No hosts are needed, so the answers lean towards "set". `README.md` has an example.
+ * Finds the *setters* of a variable, which are its definitions in files that the inventory or a play loads, and the
+ * reads that no setter reaches. If only `a.yml` has `vars: {port: 80}`, then `{{ port }}` in the separate playbook
+ * `b.yml` is such a read. Single hosts are not looked at, so in doubt a variable counts as set.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { isWithin } from '../../base/source/relative-path.js';
@@ -30,18 +31,20 @@ export function listSetters(scope: NameScope, name: string): readonly Definition
  */
 export function listUnsetReads(scope: NameScope, name: string): readonly NameRead[] {
   const { project, sources } = scope;
-  // A user of a file is a play, or a host or group of the inventory.
+  // The users of a file are the plays that load it, or the hosts and groups of the inventory that get its variables.
   const definingUsers = listSetters(scope, name).flatMap(({ span }) => listUsers(scope, span));
   // A definition in the inventory counts everywhere.
   if (!definingUsers.every(isPlay)) return [];
   const definingPlaybooks = new Set(definingUsers.flatMap((play) => listPlaybooks(project, play)));
-  // A value of the inventory or of a service may be evaluated in any play, so any definition counts for it.
+  // A play needs a definition in one of its own playbooks. A value of the inventory or of a service may be evaluated in
+  // any play, so any definition counts for it.
   const isSetFor = (user: FileUser): boolean =>
     isPlay(user) && user.service === undefined
       ? listPlaybooks(project, user).some((playbook) => definingPlaybooks.has(playbook))
       : definingUsers.length > 0;
   return findReads(project, name, sources).filter(
     ({ through, span }) =>
+      // This leaves out the reads through `hostvars`.
       through === 'name' &&
       isEvaluated(scope, span.source.path) &&
       !listUsers(scope, span).some(isSetFor),
@@ -58,20 +61,21 @@ export function listUnsetReads(scope: NameScope, name: string): readonly NameRea
 type SetterOrigin = 'run' | 'inventory' | 'other environment';
 
 /**
- * Sorts definitions by their origin. `homes` are the real paths of the inventory's sources, and of its `group_vars` and
- * `host_vars`.
+ * Groups definitions by their origin. `inventoryPaths` are the real paths of the inventory's sources, and of its
+ * `group_vars` and `host_vars`.
  */
 export function sortSetters(
   definitions: readonly Definition[],
   use: VarsUse,
-  homes: readonly string[],
+  inventoryPaths: readonly string[],
 ): ReadonlyMap<SetterOrigin, readonly Definition[]> {
   const findOrigin = ({ kind, owner = '', span: { source } }: Definition): SetterOrigin => {
     if (kind !== 'inventory' && kind !== 'group_vars' && kind !== 'host_vars') return 'run';
     // A play loads this file by its path, whichever group or host it belongs to.
     if (use.findReader(source.path)?.span !== undefined) return 'run';
-    if (!homes.some((home) => isWithin(home, use.project.files.realPath(source.path))))
+    if (!inventoryPaths.some((path) => isWithin(path, use.project.files.realPath(source.path))))
       return 'other environment';
+    // Any host may get the variables of a group to which `group_by` or `add_host` can add hosts.
     return kind === 'group_vars' && use.findCreator(kind, owner) ? 'run' : 'inventory';
   };
   return groupedBy(definitions, findOrigin);

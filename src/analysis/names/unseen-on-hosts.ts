@@ -17,6 +17,7 @@ import { isPlainText } from '../playbooks/project-files.js';
 /** The plays that use a role or a file of tasks which could not be read. */
 const listIncompletePlays = oncePerObject((project: Project): readonly Play[] => {
   const missing = new Set(listMissing(project));
+  // A gap is the record of something that a play needs, and that could not be read.
   return project.plays.filter((play) =>
     contentsOf(project, play).gaps.some((gap) => missing.has(gap)),
   );
@@ -38,19 +39,27 @@ export function hiddenValueTester(use: VarsUse, plays: Plays): (host: LayeredHos
   const { project } = use;
   const isReadable = (path: string): boolean =>
     project.files.admits(path) && project.files.readIf(path, isPlainText) !== undefined;
-  const hidesForAll = once(
+  const mayHideForAllHosts = once(
     () =>
       use.hasVarsPlugins() ||
+      // A playbook could not be read.
       project.gaps.length > 0 ||
+      // A file of `vars_files` or `include_vars` is not found, or is not plain text.
       listNamedFiles(project).some(({ paths }) => paths.length === 0 || !paths.every(isReadable)),
   );
   return oncePerObject(
     ({ name, layers }: LayeredHost) =>
-      layers.some(({ isUnread }) => isUnread) || hidesForAll() || meetsMissingCode(plays, name),
+      layers.some(({ isUnread }) => isUnread) ||
+      mayHideForAllHosts() ||
+      meetsMissingCode(plays, name),
   );
 }
 
-/** The first unread source that may give the hosts a name: in their own variables, or through a group with one of `definitions`. */
+/**
+ * The first source of the inventory that was not read, and that may give one of the hosts a variable. The source may
+ * define that host itself, or add it to a group that sets the variable. `definitions` are the places where the
+ * inventory and its files set the variable.
+ */
 export function findSettingSource(
   sources: readonly UnreadSource[],
   hosts: readonly LayeredHost[],
@@ -61,6 +70,7 @@ export function findSettingSource(
       source.mayChangeKnownHosts &&
       (hosts.some(({ name }) => source.mayProvide('host_vars', name)) ||
         definitions.some(
+          // A definition in the inventory file itself always counts. Any other counts if the source may fill its group.
           ({ kind, owner = '' }) => kind === 'inventory' || source.mayProvide('group_vars', owner),
         )),
   );

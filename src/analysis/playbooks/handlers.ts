@@ -29,9 +29,12 @@ const anyName = '{{ any }}';
  * The handlers of a play and of all roles that it may use. If a part of the play cannot be read, any name may be one.
  */
 export function handlersOfPlay(project: Project, play: Play): Handlers {
+  // A scope is one use of a role, or the play without its roles. A gap is a role or file that could not be read.
   const { scopes, gaps } = contentsOf(project, play);
-  const parts = new Set(scopes.map((scope) => handlersOfScope(project, scope)));
-  return toHandlers(gaps.length > 0 ? [anyName] : [...parts].flatMap(({ names }) => [...names]));
+  const handlersOfScopes = new Set(scopes.map((scope) => handlersOfScope(project, scope)));
+  return toHandlers(
+    gaps.length > 0 ? [anyName] : [...handlersOfScopes].flatMap(({ names }) => [...names]),
+  );
 }
 
 const handlersByFile = oncePerFiles(() => new Map<string | undefined, Handlers>());
@@ -63,9 +66,9 @@ function listNames(project: Project, { play, use }: TaskScope): readonly string[
   const role = use?.role;
   const place = { ...startOfPlay(project, play), role };
   const { names, isComplete } = readHandlers(place, play, use);
-  const plain = stringsIn(names);
-  const qualified = role ? plain.map((name) => withShortRole(`${role.name} : ${name}`)) : [];
-  return [...plain, ...qualified, ...(isComplete ? [] : [anyName])];
+  const plainNames = stringsIn(names);
+  const qualified = role ? plainNames.map((name) => withShortRole(`${role.name} : ${name}`)) : [];
+  return [...plainNames, ...qualified, ...(isComplete ? [] : [anyName])];
 }
 
 interface WrittenHandlers {
@@ -76,8 +79,11 @@ interface WrittenHandlers {
 }
 
 /**
- * Reads the handlers of `place.role`. Without a role it reads those of `play`, and without a play those in
- * `place.file`. With a `use` of the role, only the file of handlers that this use loads counts.
+ * Reads the names of the handlers in one of these:
+ * - the role `place.role`, if there is one. With a `use` of the role, only the file that this use loads counts.
+ * - otherwise the `handlers` of `play`.
+ * - without a play, the file `place.file`.
+ *
  * Imports are followed. Ansible finds no handler by the name of a block or an import, and none behind `include_tasks`,
  * which is a handler itself.
  */
@@ -88,15 +94,17 @@ export function readHandlers(
 ): WrittenHandlers {
   const { project, role, file } = place;
   const { files } = project;
+  // `handlers_from` may be a template, and then any file in `handlers/` counts.
   const hasKnownFile = use !== undefined && !isTemplated(fileArgument(use.args, 'handlers') ?? '');
-  const inRole = hasKnownFile
+  const roleFiles = hasKnownFile
     ? findRoleFiles(files, use.role, 'handlers', use.args)
     : role && listPart(files, role, 'handlers').filter(isTaskFile);
-  const paths = new Set(inRole ?? (play ? [] : [file]));
+  const paths = new Set(roleFiles ?? (play ? [] : [file]));
   const resolve = play && linksOf(project, play).search.resolve;
   const names: Node[] = [];
   let isComplete = true;
-  const add = (list: Node | undefined): void => {
+  // Collects the names in a list of handlers, and adds the files that it imports to `paths`.
+  const readList = (list: Node | undefined): void => {
     for (const task of list ? readTasks(list) : []) {
       if (task.action !== 'import_tasks') pushAll(names, itemsAt(task.node, 'name'));
       for (const owner of [...task.blocks, task.node]) pushAll(names, itemsAt(owner, 'listen'));
@@ -106,11 +114,12 @@ export function readHandlers(
       for (const path of located.paths) paths.add(files.realPath(path));
     }
   };
-  if (role === undefined) add(nodeAt(play?.node, 'handlers'));
+  if (role === undefined) readList(nodeAt(play?.node, 'handlers'));
+  // The loop also visits the paths that are added while it runs.
   for (const path of paths) {
     const { root, gap } = files.parseIf(path);
     isComplete &&= gap === undefined;
-    add(root);
+    readList(root);
   }
   return { names: [...new Set(names)], isComplete };
 }

@@ -1,7 +1,9 @@
 /**
- * Finds where the tasks, templates and variables of a *scope* read a variable. A scope is one use of a role, or a play
- * without its roles. A file is parsed only if its text has the name, or computes names.
- * Reads through `hostvars` are left out, since they do not see the variables of the play.
+ * Finds where the tasks, templates and variables of a *scope* read a variable, as `{{ port }}` and
+ * `lookup('vars', 'port')` read `port`. A scope is one use of a role, or a play without its roles. Reads through
+ * `hostvars` are left out, since they do not see the variables of the play.
+ *
+ * A file is parsed only if its text has the name, or has something like `vars[…]` that may compute a name.
  */
 import { basename } from 'node:path';
 import { picksVariables } from '../jinja/open-reads.js';
@@ -29,6 +31,7 @@ export function readsByName(reads: Reads, name: string): readonly Span[] {
   ].map(({ span }) => span);
 }
 
+/** Whether a file may compute the name of a variable, as with `vars[…]` or `lookup('vars', …)`. */
 export const hasComputedName = oncePerObject(({ text }: Source) => picksVariables.test(text));
 
 /** Whether `readsByName` may find anything in a text. */
@@ -43,6 +46,9 @@ export function mayRead(source: Source, name: string): boolean {
   return findWord(source, name).some((start) => !isTopKey(source.text, start, name));
 }
 
+/**
+ * Whether the name at `start` begins a line and has a colon after it, as in `port: 80`. That sets it, and is no read.
+ */
 function isTopKey(text: string, start: number, name: string): boolean {
   return (text[start - 1] ?? '\n') === '\n' && text[start + name.length] === ':';
 }
@@ -78,7 +84,7 @@ export function listFilesOf(project: Project, plays: readonly Play[]): readonly 
   return [...new Set(paths)];
 }
 
-/** The same for all plays of the project. */
+/** `listFilesOf` for all plays of the project. */
 export const listFilesOfPlays = oncePerObject((project: Project) =>
   listFilesOf(project, project.plays),
 );
@@ -113,6 +119,7 @@ const listOtherFiles = oncePerFiles((project, scope) =>
 /** The first read in any file of a scope. Files are parsed only up to that one. */
 export function findFirstRead(project: Project, scope: TaskScope, name: string): Span | undefined {
   const { play, use } = scope;
+  // Outside roles, the play itself and the `vars` of the imports that lead to it come first.
   for (const node of use === undefined ? [play.node, ...play.importVars] : []) {
     const [span] = mayReadByName(name)(node.source.text) ? readsByName(readsIn(node), name) : [];
     if (span !== undefined) return span;

@@ -1,9 +1,15 @@
 /**
- * Says which groups a host is in at a step, and whether `groups` may have gained hosts by then. Both differ from the
- * inventory only through *joins*, which are the groups that `group_by` and `add_host` put hosts into.
+ * Says which groups a host is in at a *step*, which is a task at one place of a run, and whether `groups` may have
+ * gained hosts by then. Only `group_by` and `add_host` make the answers differ from the inventory:
  *
- * Each such task leaves a *write* in `run.joins`, and a step sees the writes with a smaller time. A *stretch* is a play,
- * or one iteration of an include. If its order is not `linear`, as with `serial`, a step may see later writes too.
+ *     - group_by: {key: "size_{{ size }}"}    # web1 has `size: small`
+ *     - debug: {var: group_names}             # from here on, web1 is in `size_small` too
+ *
+ * A *join* is one such group of one host, and a `Membership` has all joins of a host. `run.joins` lists the `group_by`
+ * and `add_host` tasks of a play in order, and `run.state.joins` those of the whole playbook.
+ *
+ * Two caches recur: `keep(owner, key, compute)` computes a result once, and `sharing.share(compute)` once for all hosts
+ * that are alike.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
@@ -26,26 +32,27 @@ import {
 import { countWrites, listOutOfOrder, visitChanges, withoutConditions } from './state.js';
 import type { Interpreter, PlayRun, Step, Viewpoint } from './trace.js';
 
-/**
- * Returns a function that gives the joins of a host at a step. Steps that see the same joins in the same way get the same
- * function.
- */
+/** Returns a function that gives the joins of a host at a step. Steps that see the same joins get the same function. */
 export function membershipAt({
   step,
   isTesting = false,
 }: Omit<Viewpoint, 'host'>): ByHost<Membership> {
   const { run, scope, time, until } = step;
-  const count = countWrites(run.joins, until);
-  const lastJoinStep = run.joins[count - 1]?.step;
+  // `time` counts the steps. `until` is later only for the start of a play or role, which stands for all its tasks.
+  const joinCount = countWrites(run.joins, until);
+  const lastJoinStep = run.joins[joinCount - 1]?.step;
+  // A *stretch* is a play, or one iteration of an include. If it is not `linear`, as with `serial`, later tasks may
+  // have run already.
   const isOutOfOrder = scope.conditions.some(
     ({ stretch }) => stretch && stretch.order !== 'linear',
   );
   if (lastJoinStep === undefined && !isOutOfOrder) return run.joinedBefore;
-  // The function is cached under the innermost condition of the step that can change which joins it sees, so that the
-  // steps below share it. That is a condition which the last join has too, or one whose stretch has a join or is not
-  // linear.
-  const innermost = scope.conditions.findLast((condition, depth) => {
+  // The conditions of a step are its play, and the includes and `when`s around it. The result is cached under the
+  // innermost condition that can change which joins the step sees, so that all steps under that condition share it.
+  const decidingCondition = scope.conditions.findLast((condition, depth) => {
+    // A join under the same condition is certain for this step, but not for the steps outside.
     if (lastJoinStep?.scope.conditions[depth] === condition) return true;
+    // A stretch matters if it is out of order, or if it had started by the time of the last join.
     const { stretch } = condition;
     return (
       stretch !== undefined &&
@@ -53,9 +60,9 @@ export function membershipAt({
     );
   });
   const { keep, sharing } = run.interpreter;
-  const key = `joins ${countWrites(run.joins, time)} ${count} ${isTesting}`;
-  return keep(innermost ?? run, key, () =>
-    sharing.share((host) => extend(run.joinedBefore(host), { step, host, isTesting })),
+  const key = `joins ${countWrites(run.joins, time)} ${joinCount} ${isTesting}`;
+  return keep(decidingCondition ?? run, key, () =>
+    sharing.share((host) => addJoinsOfPlay(run.joinedBefore(host), { step, host, isTesting })),
   );
 }
 
@@ -70,18 +77,19 @@ export function askView<T>(viewpoint: Viewpoint, question: (view: HostView) => T
   );
 }
 
-/** What a host has joined once a play has ended, for a reader in a later play. `before` is without this play. */
+/** What a host has joined once a play has ended. `before` gives what it had joined in the earlier plays. */
 export function membershipAfter(run: PlayRun, before: ByHost<Membership>): ByHost<Membership> {
   const end = run.steps.at(-1);
   if (end === undefined || run.joins.length === 0) return before;
+  // A later play cannot assume that the host was in this one, so the conditions of the last step are dropped.
   const step = withoutConditions(end);
-  return run.interpreter.sharing.share((host) => extend(before(host), { step, host }));
+  return run.interpreter.sharing.share((host) => addJoinsOfPlay(before(host), { step, host }));
 }
 
 const asPossible = oncePerObject((join: Join): Join => ({ ...join, isCertain: false }));
 
 /** Adds the joins of the play up to a step to those of the earlier plays. */
-function extend(before: Membership, viewpoint: Viewpoint): Membership {
+function addJoinsOfPlay(before: Membership, viewpoint: Viewpoint): Membership {
   const { run } = viewpoint.step;
   const joins: Join[] = [];
   // This visits the latest join first. Returning false asks for all of them.
@@ -90,59 +98,65 @@ function extend(before: Membership, viewpoint: Viewpoint): Membership {
     return false;
   });
   const ofHost = [...before.joins, ...joins.reverse()];
-  const all = [...ofHost, ...listSharedLinks(ofHost, viewpoint.step)];
-  return all.length === before.joins.length
+  const withLinks = [...ofHost, ...listSharedLinks(ofHost, viewpoint.step)];
+  return withLinks.length === before.joins.length
     ? before
-    : toMembership(run.interpreter, all, before.joined.groups);
+    : toMembership(run.interpreter, withLinks, before.joined.groups);
 }
 
 /**
- * A *link* is a join that gives its group a parent. The parent belongs to the group, so a host may get it from the link of
- * any other host. This lists those links for the groups in `joins`.
+ * Lists the parent groups that the joins of a host may get from the joins of other hosts. After
+ * `group_by: {key: small, parents: [sized]}` has run on any host, every host in `small` is in `sized` too. Such a join
+ * with a parent is called a *link*.
  */
 function listSharedLinks(joins: readonly Join[], { run, until }: Step): readonly Join[] {
   if (joins.length === 0) return [];
-  const writes = run.state.joins.slice(0, countWrites(run.state.joins, until));
-  const finders = writes.flatMap(({ listLinks }) => (listLinks ? finderIn(listLinks()) : []));
+  const earlierTasks = run.state.joins.slice(0, countWrites(run.state.joins, until));
+  const finders = earlierTasks.flatMap(({ listLinks }) =>
+    listLinks ? indexLinks(listLinks()) : [],
+  );
   if (finders.length === 0) return [];
   const { fits } = run.interpreter.hosts.matcher();
-  // Whether a join can mean the group that a link gives a parent. If neither name is known, they must be written alike.
+  // Whether a join can mean the group to which a link gives a parent. `group` is undefined if only a run knows the
+  // name, and `fits` says whether a join may give a name. If neither name is known, they must be written alike.
   const leadsTo = (join: Join, link: Join): boolean => {
     if (link.group !== undefined) return fits(join, link.group);
     return join.group === undefined
       ? keyOfJoin({ ...join, parents: link.parents }) === keyOfJoin(link)
       : fits({ ...link, parents: [] }, join.group);
   };
-  const keys = new Set(joins.map(keyOfJoin));
-  const isNew = (link: Join): boolean => !keys.has(keyOfJoin(link));
+  const keysOfHost = new Set(joins.map(keyOfJoin));
+  const isNew = (link: Join): boolean => !keysOfHost.has(keyOfJoin(link));
   const reached = reachableFrom(joins, (join) =>
     finders.flatMap((find) => find(join)).filter((link) => isNew(link) && leadsTo(join, link)),
   );
   return [...reached].filter(isNew).map(asPossible);
 }
 
-/** Returns a function that gives the links which a join may lead to. A task can have a link for each host. */
-const finderIn = oncePerObject((links: readonly Join[]): ((join: Join) => readonly Join[]) => {
-  const named = groupedBy(links, ({ group }) => group);
+/**
+ * Returns a function that narrows the links of a task, which may be one for each host, to those that may fit a join.
+ */
+const indexLinks = oncePerObject((links: readonly Join[]): ((join: Join) => readonly Join[]) => {
+  const byGroup = groupedBy(links, ({ group }) => group);
   const unnamed = links.filter(({ group }) => group === undefined);
   return ({ group, parents }) =>
     group === undefined
       ? links
-      : [...[group, ...parents].flatMap((name) => named.get(name) ?? []), ...unnamed];
+      : [...[group, ...parents].flatMap((name) => byGroup.get(name) ?? []), ...unnamed];
 });
 
 /**
- * Equal joins give the same object. Of the joins with the same effect, the first certain one stays, or else the first.
- * `required` are groups that the host is in besides.
+ * Builds the membership for some joins, and gives the same object for equal ones. Of several joins with the same
+ * effect, the first certain one stays, or else the first. `required` are groups that the host is in besides.
  */
 export function toMembership(
   { keep, sharing }: Interpreter,
-  all: readonly Join[],
+  withRepeats: readonly Join[],
   required: readonly string[],
 ): Membership {
-  if (all.length + required.length === 0) return noMembership;
+  if (withRepeats.length + required.length === 0) return noMembership;
   const byKey = new Map<string, Join>();
-  for (const join of all) {
+  for (const join of withRepeats) {
     const earlier = memo(byKey, keyOfJoin(join), () => join);
     if (join.isCertain && !earlier.isCertain) byKey.set(keyOfJoin(join), join);
   }
@@ -156,7 +170,7 @@ export function toMembership(
   }));
 }
 
-/** What `groups` and `hostvars` have at a step. */
+/** The hosts and groups that `groups` and `hostvars` have at a step, with tests for whether a run may have more. */
 export function membersAt(step: Step): Members {
   const { hosts, takesVisible } = step.run.interpreter;
   // `world` is set if the hosts are made up for an unreadable inventory. The members of its groups are not known.
@@ -165,6 +179,7 @@ export function membersAt(step: Step): Members {
     read: hosts.read,
     mayHaveGained: (group) => mayHaveGained(step, group),
     mayHaveMore(kind) {
+      // A source that was not read may add some, unless the caller takes the readable files for the whole truth.
       if (!hosts.isComplete && !takesVisible) return true;
       if (kind === 'host') return mayHaveGained(step, 'all');
       return (
@@ -176,7 +191,12 @@ export function membersAt(step: Step): Members {
   };
 }
 
+/**
+ * Whether a task may create a group that the inventory lacks. `isOpen` marks a name without fixed text, such as
+ * `{{ item }}`.
+ */
 function mayBeNewGroup({ kind, isOpen, patterns }: Created, { groups }: ReadInventory): boolean {
+  // A pattern lists the fixed texts around the templates of a name, so one with several parts is computed.
   const isNew = ([name = '', ...rest]: NamePattern): boolean =>
     rest.length > 0 || !groups.has(name);
   return kind === 'group' && (isOpen || patterns.some(isNew));
@@ -185,7 +205,7 @@ function mayBeNewGroup({ kind, isOpen, patterns }: Created, { groups }: ReadInve
 /** Whether an earlier task may have changed the hosts of a group. */
 function mayHaveGained(step: Step, group: string): boolean {
   const { hosts } = step.run.interpreter;
-  // A name without fixed text (`isOpen`) may mean any group, unless it is made of facts.
+  // A name without fixed text may mean any group. If it reads only facts, the group must fit what they can give.
   const mayName = (created: Created, name: string): boolean =>
     created.isOpen
       ? !created.isOfFacts ||
@@ -210,11 +230,11 @@ function mayHaveCreated(
   const { joins } = run.state;
   if (joins.length === 0) return false;
   const count = countWrites(joins, time);
-  const end = listOutOfOrder(scope.conditions)[0]?.end ?? 0;
-  // With `serial` or in a loop, later tasks may have run too. Only their written names count, so that none is evaluated.
-  const early = joins.slice(count, countWrites(joins, end));
+  const outOfOrderUntil = listOutOfOrder(scope.conditions)[0]?.end ?? 0;
+  // With `serial` or in a loop, later tasks may have run too. Their names count as written, and are not evaluated.
+  const laterTasks = joins.slice(count, countWrites(joins, outOfOrderUntil));
   return (
-    early.some(({ written }) => written.some(test)) ||
+    laterTasks.some(({ written }) => written.some(test)) ||
     run.interpreter.keep(run.state, `${count} ${key}`, () =>
       joins.slice(0, count).some(({ listCreated }) => listCreated().some(test)),
     )

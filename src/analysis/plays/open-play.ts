@@ -1,10 +1,12 @@
 /**
- * Prepares one run of a play without walking through its tasks. It decides lazily which hosts the play applies to, from
- * its pattern, `--limit` and the groups that earlier plays have changed. The result is the first step of the play, whose
- * `run` is still empty.
+ * Prepares one run of a play without walking through its tasks. Above all it decides, lazily, which hosts the play
+ * applies to: from its pattern, from `--limit`, and from the *joins* of earlier plays, which are the groups that
+ * `group_by` and `add_host` have put a host into.
  *
- * A *join* is a group that `group_by` or `add_host` has put a host into. A *stand-in* is a made-up host that takes the
- * place of those which an unreadable inventory has; `hosts.world` is set if there are any.
+ *     - hosts: web:&os_Debian    # `no` for a host outside `web`; `may` for one that a `group_by` may have added
+ *
+ * Each such answer is a *verdict*: `yes`, `no`, or `may` if only a run decides. The result of `openPlay` is the first
+ * *step* of the play, its start. The walk through the tasks later adds one step for each of them to its `run`.
  */
 import { memo, once, oncePerKey } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
@@ -36,7 +38,7 @@ export interface Entry {
   readonly isForAnyHost?: boolean;
 }
 
-/** The times of the steps of a play start at a multiple of this. */
+/** The `time` of a step is its position in the playbook. Each play starts at a multiple of this number. */
 const timePerPlay = 2 ** 20;
 
 /** What the earlier plays of the playbook have left. */
@@ -59,22 +61,30 @@ export function openPlay(
   const usesPattern = !isForAnyHost && !play.service;
   // These functions are lazy, so they can refer to `run` and `start`, which are built from them below.
   const match = once(() => hosts.matcher().match(play, variablesAt({ step: start, host: noHost })));
+  // A *stand-in* is a made-up host that takes the place of those in an unreadable inventory, and `hosts.world` is set
+  // if there are any. For any other host, `withStandIns` answers as the pattern does.
   const withStandIns = matchStandIns(hosts, play, match);
-  // The groups that a stand-in counts as a member of while it visits this play.
+  // A stand-in may visit a play whose pattern does not select it, and then borrows the group that the play is for.
   const listBorrowed = usesPattern ? withStandIns.listBorrowed : () => [];
-  // The hosts that the pattern can select at all. A stand-in may visit a play whose pattern does not select it.
+  // The hosts that the pattern can select at all. With stand-ins, every host must be asked.
   const candidates =
     usesPattern && !hosts.world ? findCandidates(hosts, match, before) : everyHost(hosts);
-  const verdictOf = onlyFor(candidates, (host) => {
+  const verdictOf = cacheVerdicts(candidates, (host) => {
     if (!isForAnyHost && isOutsideLimit(interpreter, host)) return 'no';
     if (play.service) return play.service.hosts.has(host) ? 'yes' : 'no';
+    // The implicit `localhost` is only in a play that names it.
     if (host === hosts.implicit) return usesPattern && match().namesLocalhost ? 'yes' : 'no';
-    if (host === otherHost) return decideOther(run, usesPattern ? match() : undefined, listed);
+    // `otherHost` stands for all hosts that the inventory lacks.
+    if (host === otherHost)
+      return decideOther(run, usesPattern ? match() : undefined, listPossibleHosts);
     return usesPattern ? withStandIns.appliesTo(host, () => before(host).joins) : 'may';
   });
   const isPossible = (host: string): boolean => verdictOf(host) !== 'no';
-  const listed = once(() => sharing.apart(() => candidates.list().filter(isPossible)));
-  // Inside the play, a host is in the groups without which the play would not apply to it.
+  // Results are shared among hosts that answer the same questions alike. `sharing.ask` records such a question, and
+  // `sharing.apart` keeps those about other hosts out of the record.
+  const listPossibleHosts = once(() => sharing.apart(() => candidates.list().filter(isPossible)));
+  // The joins of a host at the start of the play. A host that only may be in `hosts: os_Debian` is certainly in that
+  // group for the tasks inside, so the groups that the pattern requires are added.
   const membershipOf = oncePerKey((host): Membership => {
     const { joins } = before(host);
     const borrowed = listBorrowed(host);
@@ -94,9 +104,12 @@ export function openPlay(
     candidates,
     listTerms: () => match().listTerms(),
     listBorrowed,
-    listHosts: sharing.once(() => new Set([...listed(), ...[otherHost].filter(isPossible)])),
+    listHosts: sharing.once(
+      () => new Set([...listPossibleHosts(), ...[otherHost].filter(isPossible)]),
+    ),
     listInOrder: once(() => {
-      if (interpreter.flags && listed().length === 1) return listed();
+      // For one given command line (`flags`), a single host is certainly the first.
+      if (interpreter.flags && listPossibleHosts().length === 1) return listPossibleHosts();
       return usesPattern && !nodeAt(play.node, 'order')
         ? match().listFirst().filter(isPossible)
         : [];
@@ -109,8 +122,10 @@ export function openPlay(
   return start;
 }
 
-/** Keeps a verdict for each candidate that is asked about, and none for the hosts that the play cannot reach. */
-function onlyFor(candidates: Candidates, decide: ByHost<Verdict>): ByHost<Verdict> {
+/**
+ * Caches the verdict of each candidate that is asked about. Any other host of the inventory gets `no`, and no entry.
+ */
+function cacheVerdicts(candidates: Candidates, decide: ByHost<Verdict>): ByHost<Verdict> {
   const verdicts = new Map<string, Verdict>();
   return (host) =>
     verdicts.get(host) ??
@@ -133,33 +148,36 @@ function startProgress() {
 }
 
 /**
- * Whether the play applies to `otherHost`, which stands for the hosts that the inventory lacks. It is followed only where
- * it can matter: in a play for `localhost`, or in one that has no listed host.
+ * Whether the play applies to `otherHost`. That host is followed only where it can matter: in a play for a `localhost`
+ * that the inventory lacks, or in a play that applies to no host of the inventory.
  */
 function decideOther(
   run: PlayRun,
   match: Match | undefined,
-  listed: () => readonly string[],
+  listPossibleHosts: () => readonly string[],
 ): Verdict {
   const { hosts } = run.interpreter;
   if (match?.namesLocalhost === true && !hosts.read().hosts.has('localhost'))
+    // If the implicit `localhost` is known, it runs the play in place of `otherHost`.
     return hosts.implicit === undefined ? 'yes' : 'no';
   const mayExist = match === undefined || !hosts.isComplete || mayHaveAddedHosts(run);
-  return mayExist && listed().length === 0 ? 'may' : 'no';
+  return mayExist && listPossibleHosts().length === 0 ? 'may' : 'no';
 }
 
 function isOutsideLimit({ flags }: Interpreter, host: string): boolean {
   return flags?.limit?.hosts.has(host === otherHost ? 'localhost' : host) === false;
 }
 
+/** Whether an `import_playbook` may be skipped. */
 export function isConditional(imported: MapNode): boolean {
   return nodeAt(imported, 'when') !== undefined || isOptional(imported);
 }
 
 /**
- * The first step of a run. Its scope has one condition: that the host is in the play. With `takesVisible`, which is for
- * lists of tasks, each task inherits the keywords of `import_playbook`. Otherwise a condition there leaves the whole play
- * in doubt.
+ * The first step of a run. All steps of the play inherit its one condition: that the host is in the play.
+ *
+ * An `import_playbook` that leads to the play may have a `when`. With `takesVisible`, the mode for lists of tasks, each
+ * task inherits the keywords of the import. Otherwise every host only may be in the play.
  */
 function toStart(run: PlayRun, time: number, imports: readonly MapNode[]): Step {
   const { play } = run;
@@ -167,6 +185,7 @@ function toStart(run: PlayRun, time: number, imports: readonly MapNode[]): Step 
   const isInDoubt = !takesVisible && imports.some(isConditional);
   const condition: Condition = {
     depth: 0,
+    // Gives undefined if the host stays outside, and otherwise the conditions that only a run decides, its *doubts*.
     enters(host) {
       const verdict = run.appliesTo(host);
       if (verdict === 'no') return undefined;
@@ -176,12 +195,12 @@ function toStart(run: PlayRun, time: number, imports: readonly MapNode[]): Step 
   // This list is both the conditions of the scope, and what `enters` gives for a host that only may be in the play.
   const doubts = [condition];
   const { search, taskFiles } = linksOf(project, play);
-  const none = layers.stack([]);
-  const stacks = { defaults: none, vars: none, params: none };
+  const noLayers = layers.stack([]);
+  const outsideRoles = { defaults: noLayers, vars: noLayers, params: noLayers };
   const scope: Scope = {
     conditions: doubts,
     hosts: undefined,
-    role: () => stacks,
+    role: () => outsideRoles,
     vars: [],
     params: [],
     keywords: [play.node],

@@ -1,6 +1,13 @@
 /**
- * What a host sees at a step of a play: the value of one variable (`read`), all variables for a template (`variablesAt`),
- * or the maps of variables from which the values come, for an explanation (`listLayers`).
+ * Looks up the variables that a host sees at a *step*, which is a task at one place of a run. A `Viewpoint` is that
+ * pair.
+ *
+ *     read(viewpoint, 'port')             the value that wins by Ansible's precedence
+ *     variablesAt(viewpoint)              all variables, for evaluating a template
+ *     listLayers(step, host, ['port'])    the *layers* that set it, for an explanation
+ *
+ * A layer is one map of variables, such as the `vars` of a play or the defaults of a role. One with a `condition` only
+ * may apply.
  */
 import { oncePerKey } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
@@ -34,12 +41,17 @@ import { keyOfNames, type Names, type PlayLayer } from './written-layers.js';
 import { sharedAt } from './shared-at.js';
 
 /**
- * A *rank* is one row of Ansible's order of precedence, such as role defaults, and gives *layers*: maps of variables. The
- * lowest comes first.
+ * Ansible's order of precedence, lowest first. Each *rank*, such as that of role defaults, is a function that gives its
+ * layers. The files of `include_vars` that could not be read come first, so they count only if nothing sets the
+ * variable.
  */
 const allRanks = [listUnread, ...belowInventory, askInventory, ...aboveInventory];
 
-/** The value as it is written, so it may be a template. Those of `set_fact` are evaluated. */
+/**
+ * The value of a variable as it is written, so it may be a template. Only the values of `set_fact` are evaluated
+ * already. A variable that nothing sets is unknown if a task with a computed name, as in `set_fact: {"{{ key }}": 1}`,
+ * may have set it.
+ */
 export function read(viewpoint: Viewpoint, name: string): Value {
   const value = readRanks(allRanks, viewpoint, name);
   return value === notSet && mayBeComputed(viewpoint.step, name)
@@ -53,6 +65,7 @@ export function listPossibleLayers({ step, host }: Viewpoint, name: string): rea
   const layers = allRanks
     .flatMap((rank) => rank({ step, host, names: [name], wants: 'options' }))
     .filter(({ isUnread }) => isUnread !== true);
+  // The last layer that certainly replaces the value hides all below it.
   return layers.slice(Math.max(layers.findLastIndex(isWinner), 0));
 }
 
@@ -79,6 +92,7 @@ function isDelegated({ scope, node }: Step): boolean {
 /** What a keyword such as `remote_user` gives a name that nothing sets. Undefined if no keyword does. */
 export function readFromKeyword(viewpoint: Viewpoint, name: string): Value | undefined {
   const { step } = viewpoint;
+  // `alias` is another name of the same variable. If that is set, the keyword does not count.
   const { keyword, alias } = keywordVariables.get(name) ?? {};
   const written =
     keyword === undefined || viewpoint.ignoresKeywords ? undefined : findKeyword(step, keyword);
@@ -122,23 +136,32 @@ export interface ScopeLayers extends PlayLayers {
  */
 export function listLayers(step: Step, host: string, names: Names): ScopeLayers {
   const list = (asked: string): ScopeLayers =>
-    collect({ step, host: asked, names, wants: 'layers' });
+    collectLayers({ step, host: asked, names, wants: 'layers' });
+  // `sharedAt` caches the answer for the step, and computes it once for all hosts that are alike.
   return step.isLoading ? list(noHost) : sharedAt(step, keyOfNames(names), list)(host);
 }
 
-/** Like `listLayers`, but without what tasks have written. */
+/** Like `listLayers`, but without what tasks such as `set_fact` have set. */
 export function listWrittenLayers(step: Step, host: string, names?: Names): ScopeLayers {
   const list = (asked: string): ScopeLayers =>
-    collect({ step, host: asked, names, wants: 'written' });
+    collectLayers({ step, host: asked, names, wants: 'written' });
   return sharedAt(step, `written ${names?.join() ?? '*'}`, list)(host);
 }
 
 /** Like `listLayers`, but only those that `hostvars` has. */
 export function listHostvarsLayers(step: Step, host: string, names: Names): ScopeLayers {
-  return collect({ step, host, names, wants: 'layers' }, [], aboveInHostvars);
+  return collectLayers({ step, host, names, wants: 'layers' }, [], aboveInHostvars);
 }
 
-function collect(question: Question, below = belowInventory, above = aboveInventory): ScopeLayers {
+/**
+ * Asks the ranks below and above the inventory for their layers. A map that applies several times is listed without its
+ * repeats.
+ */
+function collectLayers(
+  question: Question,
+  below = belowInventory,
+  above = aboveInventory,
+): ScopeLayers {
   const ask = (ranks: readonly Rank<Question>[]): readonly PlayLayer[] => {
     const layers = ranks.flatMap((rank) => rank(question));
     return layers.length < 2 ? layers : dropRepeatsOf(layers, ({ vars }) => vars);
@@ -146,6 +169,7 @@ function collect(question: Question, below = belowInventory, above = aboveInvent
   return toScopeLayers(question.step.run.interpreter, ask(below), ask(above));
 }
 
+/** Separates the layers that certainly apply from all possible ones. The same layers give the same object. */
 export function toScopeLayers(
   { keep, sharing }: Interpreter,
   below: readonly PlayLayer[],

@@ -1,7 +1,10 @@
 /**
- * A *recipe* says where a value was computed that the interpreter knows only in part, such as a `set_fact` that reads a
- * fact or a secret. The renderer of files can show such parts as holes, so it follows the recipe and evaluates the
- * template again for its host.
+ * Remembers which task has computed a value that is known only in part:
+ *
+ *     - set_fact: {url: "https://{{ ansible_fqdn }}/api"}    # only a run knows `ansible_fqdn`
+ *
+ * That note is the *recipe* of the value. The code that renders the files of a host follows it, and evaluates the
+ * template again. It can then show the known text, with a placeholder for each fact or secret.
  */
 import type { Node } from '../../formats/yaml/node.js';
 import type { Value } from '../playbooks/value.js';

@@ -1,5 +1,6 @@
 /**
- * Lists the texts that a template may give, although only a run can evaluate it. Each of these has two:
+ * Lists the texts that a template may give, although only a run can evaluate it, so that the files which a task may
+ * name can be found. This is called *spelling* the template. Each of these has two texts:
  *
  *     {{ 'deb.j2' if ansible_os_family == 'Debian' else 'rpm.j2' }}
  *     {{ {'Debian': 'deb.j2', 'RedHat': 'rpm.j2'}[ansible_os_family] }}
@@ -26,21 +27,22 @@ import { listPossibleValues, type PossibleValue } from './possible-values.js';
 import { variablesAt } from './read.js';
 import type { Viewpoint } from './trace.js';
 
-/** The texts that a template may give, in which a fact stays a template. Undefined if they cannot be listed. */
+/**
+ * The texts that a template may give, such as `{{ fact }}.j2` if it reads a fact. Undefined if they cannot be listed.
+ */
 export type Spellings = readonly string[] | undefined;
 
-/** The most expressions that are followed for one name, and the most texts that it may give. */
+/** The most expressions that are followed for one template, and the most texts that it may give. */
 const maxWork = 100;
 
-/** A text that is being spelled, with the variables of its host. */
+/** A text that is being spelled, for one `host` at one `step`, which is a task at one place of a run. */
 interface Template extends Viewpoint {
   readonly text: string;
   readonly variables: Variables;
-  /** How many more expressions may be followed. All parts of one name share it. */
+  /** How many more expressions may be followed. The templates of the variables that it reads share this budget. */
   readonly work: { left: number };
 }
 
-/** To *spell* a template is to list the texts that it may give. */
 export function spellTemplate(template: Omit<Template, 'work'>): Spellings {
   return spellText({ ...template, work: { left: maxWork } });
 }
@@ -57,6 +59,7 @@ function spellText(template: Template): Spellings {
           return spell({ ...template, text: parsed.template.text }, statement.value);
         if (statement.type !== 'if') return undefined;
         const { branches } = statement;
+        // An `if` without an `else` may also give the empty text.
         const withoutElse = branches.every(({ test }) => test !== undefined) ? [''] : [];
         return anyOf([...branches.map((branch) => spellBody(branch.body)), withoutElse]);
       }),
@@ -67,6 +70,7 @@ function spellText(template: Template): Spellings {
 /** The texts that one expression in the template may give. */
 function spell(template: Template, node: ExpressionNode): Spellings {
   if (template.work.left-- <= 0) return undefined;
+  // An expression that can be evaluated has one text. Any other is taken apart.
   const result = textOf(evaluate(template, node));
   if (result !== undefined) return [result];
   const spellAll = (parts: readonly ExpressionNode[]): readonly Spellings[] =>
@@ -80,17 +84,22 @@ function spell(template: Template, node: ExpressionNode): Spellings {
     if (given) return [given];
     return fallback && anyOf(spellAll([node.value, fallback]));
   }
-  if (node.type === 'binary' && node.operator === '+' && [node.left, node.right].some(isText))
+  // `+` joins texts only if one side is a string literal. Otherwise it may add numbers or lists.
+  if (
+    node.type === 'binary' &&
+    node.operator === '+' &&
+    [node.left, node.right].some(isStringLiteral)
+  )
     return inSequence(spellAll([node.left, node.right]));
   const filtered = node.type === 'filter' ? spellFiltered(template, node) : undefined;
   if (filtered !== undefined) return filtered;
   const values = listValues(template, node);
   if (values !== undefined) return anyOf(values.map((value) => spellValue(template, value)));
-  // A fact may be any word, so a template stays in its place, which later fits the names of files.
+  // A fact may be any word. It stays a template, which acts as a wildcard when the text is matched with files.
   return readsOnlyFacts(codeOf(template, node)) ? ['{{ fact }}'] : undefined;
 }
 
-function isText(node: ExpressionNode): boolean {
+function isStringLiteral(node: ExpressionNode): boolean {
   return stringOf(node) !== undefined;
 }
 
@@ -105,6 +114,7 @@ function spellFiltered(
   const operands = textFilters.includes(shortName(name)) ? spell(template, value) : undefined;
   if (operands === undefined || operands.some(isTemplated)) return undefined;
   const { step, text, variables } = template;
+  // The filter is evaluated as it is written, on a made-up variable that holds one text after the other.
   const code = templateAt(step.node, `{{ _operand | ${text.slice(nameSpan.start, end)} }}`);
   const results = operands.map((operand) => {
     const given = knownValue(textAt(step.node, operand));
@@ -127,22 +137,23 @@ function listValues(
   node: ExpressionNode,
 ): readonly PossibleValue[] | undefined {
   if (node.type === 'name')
+    // Ansible's own variables have no written values.
     return template.variables.readMagic(node.name)
       ? undefined
       : listPossibleValues(template, node.name);
   if (node.type !== 'attribute' && node.type !== 'item') return undefined;
   const key = node.type === 'attribute' ? node.name : textOf(evaluate(template, node.key));
-  const result = evaluate(template, node.object);
-  const owners = result
-    ? [{ node: result, step: template.step }]
+  const evaluated = evaluate(template, node.object);
+  const containers = evaluated
+    ? [{ node: evaluated, step: template.step }]
     : listValues(template, node.object);
   const values: PossibleValue[] = [];
-  for (const { node: owner, step } of owners ?? []) {
-    if (owner.kind !== 'map') return undefined;
-    for (const entry of key === undefined ? owner.entries : [findEntry(owner, key)])
+  for (const { node: container, step } of containers ?? []) {
+    if (container.kind !== 'map') return undefined;
+    for (const entry of key === undefined ? container.entries : [findEntry(container, key)])
       if (entry) values.push({ node: entry.value, step });
   }
-  return owners && values;
+  return containers && values;
 }
 
 function codeOf({ text }: Template, { start, end }: ExpressionNode): string {

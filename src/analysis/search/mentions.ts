@@ -16,8 +16,8 @@ function readAll({ files }: Project, paths: readonly string[]): readonly Source[
   return [...targets].flatMap((path) => files.readIf(path) ?? []);
 }
 
-/** A search in the files that the index of names leaves out: documentation, and the settings of CI. */
-const openOthers = oncePerObject((project: Project) => {
+/** Opens a search in the files that the project's index of words leaves out: documentation, and the settings of CI. */
+const openUnindexedSearch = oncePerObject((project: Project) => {
   const { files, root } = project;
   const indexed = new Set(indexNames(project).paths);
   const sources = readAll(project, [
@@ -26,6 +26,7 @@ const openOthers = oncePerObject((project: Project) => {
     ...['.gitlab-ci.yml', '.travis.yml', '.circleci/config.yml'].map((name) => join(root, name)),
   ]);
   const key = sources.map(({ path }) => path).join('\n');
+  // The search is cached until a file changes.
   return files.all.keepForAll(wordSearcher, key, () => ({
     sources,
     ...wordSearcher(sources.map(({ text }) => text)),
@@ -43,8 +44,9 @@ const isShellScript = oncePerObject(
 
 /** Every place that has the name as a whole word. A shell script counts only where it gives the name a value. */
 export function listMentions(project: Project, name: string): readonly Span[] {
-  const { sources, search } = openOthers(project);
+  const { sources, search } = openUnindexedSearch(project);
   return [
+    // `passesNone` asks the index for no other files than those that may have the name.
     ...readAll(project, indexNames(project).list(name, passesNone)),
     // `search` gives the indexes of the sources that have the name.
     ...search(name).flatMap((index) => sources[index] ?? []),

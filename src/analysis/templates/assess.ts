@@ -1,7 +1,9 @@
 /**
- * Checks the result of a template for the two things that the Jinja engine does not model: text that a filter such as
- * `escape` has marked as escaped (`escaped-text.ts`), and what ansible-core before 2.19 does differently
- * (`old-cores.ts`).
+ * Checks an evaluated template for two things in which Ansible may differ from this program's Jinja engine:
+ *
+ * - Filters such as `escape` and `tojson` give Python's `Markup`, which the engine takes for plain text. In
+ *   `{{ (a | escape) + b }}`, Ansible escapes `b` too.
+ * - ansible-core before 2.19 gives some results another type, such as the text `"2"` for `{{ 1 + 1 }}`.
  */
 import type { OldCore } from './controller.js';
 import { stopFor } from './convert-value.js';
@@ -10,15 +12,19 @@ import type { Frame } from './frames.js';
 import { differsOn, type Rendered } from './old-cores.js';
 import { oncePerObject } from '../../base/data/memo.js';
 
-/** How a template uses escaped text: if only its own filters make some, and if its variables may hold some too. */
+/**
+ * How a template uses escaped text: `alone` if only its own filters make some, and `withVariables` if the variables
+ * that it reads may hold some too.
+ */
 const escapedUses = /* @__PURE__ */ oncePerObject(({ statements }: Rendered['template']) => ({
   alone: findEscapedUse(statements, false),
   withVariables: findEscapedUse(statements, true),
 }));
 
 /**
- * Stops the evaluation if escaping may change the result. Otherwise, notes in the frame whether the result may be
- * escaped text, and whether the installed ansible-core may give another one.
+ * Ends the evaluation as unknown if escaping may change the result. Otherwise it notes in `frame`, the record of this
+ * evaluation, whether the result may be escaped text, and whether `oldCore` may give another result. `oldCore` is the
+ * installed ansible-core, if that is older than 2.19.
  */
 export function checkUnmodelled(
   frame: Frame,
@@ -27,6 +33,7 @@ export function checkUnmodelled(
 ): void {
   const { template, value } = rendered;
   const use = escapedUses(template)[frame.readsEscaped ? 'withVariables' : 'alone'];
+  // In a printed list or map, Python writes escaped text as `Markup('…')`.
   const mayPrintMarkup = use.occurs && typeof value === 'string' && mayPrintContainer(value);
   if (use.matters || mayPrintMarkup)
     stopFor(

@@ -1,7 +1,8 @@
 /**
- * What happens when a template reads a secret. Unless its result is to be revealed, the evaluation
- * ends there. Otherwise the secret would decide what is cached and how much work is left, and so
- * show in the results of other templates.
+ * Decides what happens when a template reads a secret, as `"{{ db_password }}"` does if that is a `!vault` value. The
+ * evaluation is marked as secret, and ends there unless the caller has asked to reveal secrets. If it went on, the
+ * secret would decide what is cached and how much of the limit on work is left, and so could show in the results of
+ * other templates.
  */
 import { isSopsText } from '../../formats/yaml/read/sops-values.js';
 import { unknownBecause, type ReadListeners, stopFor } from './convert-value.js';
@@ -25,6 +26,10 @@ interface SecretReader extends Pick<ReadListeners, 'mark' | 'decrypt'> {
   readonly readSecret: () => void;
 }
 
+/**
+ * Creates the callbacks that the evaluator calls when an expression reads a secret or an encrypted value. `current`
+ * gives the record of the evaluation that is running, in which they set flags.
+ */
 export function createSecretReader(
   current: () => Frame,
   { decrypt = () => encrypted, reveals = false }: SecretOptions,
@@ -36,13 +41,16 @@ export function createSecretReader(
   return {
     readSecret,
     mark: (flag) => {
+      // The other flags note an unencrypted secret, such as a plain password, and do not end the evaluation.
       if (flag === 'isSecret') readSecret();
       else current()[flag] = true;
     },
     decrypt: (ciphertext) => {
+      // A value that cannot be decrypted gives the reason in place of a text, and the result is then unknown.
       const text = isSopsText(ciphertext) ? encryptedWithSops : decrypt(ciphertext);
       if (typeof text !== 'string') return unknownBecause(text);
       readSecret();
+      // Ansible gives a decrypted text a Python type of its own, which this program does not model.
       current().hasOpaqueType = true;
       return text;
     },

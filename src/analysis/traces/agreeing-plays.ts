@@ -1,13 +1,15 @@
 /**
- * For the commands that give one value of a variable for a whole playbook, such as `get --playbook`. Here the second play
- * has `port: 81`, and the first still has the 80 of the inventory:
+ * Gives a variable one value for a whole playbook, as `get --playbook` needs, although a task changes it on the way.
+ * Here the second play has `port: 81`, and the first still has the 80 of the inventory:
  *
  *     - hosts: web
  *     - hosts: web
  *       tasks: [{set_fact: {port: 81}}]
  *
- * Rather than give no value, `asAgreeing` treats what a task sets as only possible if the plays would otherwise disagree.
- * The answer is then 80, with a note that a task may override it.
+ * Where the plays of a host disagree like this, the value of the task counts as only possible. The answer is then 80,
+ * with a note that a task may override it.
+ *
+ * A *layer* is a map of variables that a play, role or task adds for a host. One with a `condition` only may apply.
  */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { toScopeLayers } from '../plays/read.js';
@@ -16,31 +18,33 @@ import { findValue, type PlayLayer, type ScopeLayers } from './values.js';
 import { agree, isDisagreement } from '../answer-model/agree.js';
 import { filterLayer, listNamesIn, mayApply } from '../plays/written-layers.js';
 
-/** The same plays with other *layers*, which are the maps of variables that a play adds for a host. */
+/** The same plays, in which tasks only may set the variables on which the plays of a host disagree. */
 export function asAgreeing(plays: Plays): Plays {
   const isDisputed = (host: string, name: string): boolean => {
+    // There is one start for each play of the host, and it stands for the tasks of that play.
     const starts = plays.listStarts(host);
-    return memo(disputes(starts), name, () =>
+    return memo(disputesCache(starts), name, () =>
       isDisagreement(agree(starts.map((step) => ({ written: findValue(step, host, name) })))),
     );
   };
   return withLayers(plays, (step, host) => {
     const layers = plays.listLayers(step, host);
-    const names = listNamesOfTasks(layers).filter((name) => isDisputed(host, name));
-    if (names.length === 0) return layers;
-    return memo(weakenedLayers(layers), names.join('\n'), () => {
+    const disputed = listNamesOfTasks(layers).filter((name) => isDisputed(host, name));
+    if (disputed.length === 0) return layers;
+    return memo(weakenedCache(layers), disputed.join('\n'), () => {
+      // These layers rank below and above the inventory. Those of tasks are all above it.
       const { below, above } = layers.possible;
       return toScopeLayers(
         step.run.interpreter,
         below,
-        above.flatMap((layer) => weaken(layer, new Set(names))),
+        above.flatMap((layer) => weaken(layer, new Set(disputed))),
       );
     });
   });
 }
 
-const disputes = oncePerObject((_starts: object) => new Map<string, boolean>());
-const weakenedLayers = oncePerObject((_layers: ScopeLayers) => new Map<string, ScopeLayers>());
+const disputesCache = oncePerObject((_starts: object) => new Map<string, boolean>());
+const weakenedCache = oncePerObject((_layers: ScopeLayers) => new Map<string, ScopeLayers>());
 
 /** Whether a task certainly sets the variables of a layer. */
 function isOfTask({ kind, condition }: PlayLayer): boolean {

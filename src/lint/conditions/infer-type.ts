@@ -1,7 +1,13 @@
 /**
- * Infers the types that a Jinja expression or template may give, without evaluating it. `name | length` gives a number,
- * and `a or b` gives the types of `a` that can be true, and all those of `b`. The caller supplies the types of
- * variables. Anything that is not understood gives `unknown`, which is never reported.
+ * Infers the types that a Jinja expression or template may give, without evaluating it, to find the conditions that
+ * give no boolean. ansible-core 2.19 rejects those, and `isBroken` is the test for such a type.
+ *
+ *     name | length    a number
+ *     a or b           the types of `a` that can be true, and all those of `b`
+ *
+ * The caller supplies the types of variables. Each `PossibleType` may also say whether the value counts as true
+ * (`isTrue`), and why it is true by `mistake`. Anything that is not understood gives `unknown`, which is never
+ * reported. `limited` gives `unknown` too, in place of a list of types that is too long.
  */
 import { parseText } from '../../analysis/jinja/parse-code.js';
 import {
@@ -47,15 +53,15 @@ export function inferTemplate(
   body: readonly Statement[],
   context: InferContext,
 ): readonly PossibleType[] {
-  const [only, ...others] = body.filter(({ type }) => type !== 'set');
+  const [firstPart, ...laterParts] = body.filter(({ type }) => type !== 'set');
   const outputs = body.filter(({ type }) => type === 'text' || type === 'output');
   if (outputs.length > 1) return [{ type: 'text' }];
-  if (only?.type === 'text' && others.length === 0) return [ofText(only.text)];
+  if (firstPart?.type === 'text' && laterParts.length === 0) return [ofText(firstPart.text)];
   // After a `set`, a name need not be a variable of the project.
   if (body.length > 1) return unknown;
-  if (only?.type === 'output') return infer(only.value, context);
-  return only?.type === 'if'
-    ? limited(only.branches.flatMap((branch) => inferTemplate(branch.body, context)))
+  if (firstPart?.type === 'output') return infer(firstPart.value, context);
+  return firstPart?.type === 'if'
+    ? limited(firstPart.branches.flatMap((branch) => inferTemplate(branch.body, context)))
     : unknown;
 }
 
@@ -80,14 +86,14 @@ function infer(node: ExpressionNode, context: InferContext): readonly PossibleTy
     case 'test':
       return [{ type: 'boolean' }];
     case 'logic': {
-      const after = { ...context, guards: [...context.guards, node.left] };
+      const guarded = { ...context, guards: [...context.guards, node.left] };
       const left = keepIfResult(inferOperand(node.left, context), node.operator === 'or');
-      return limited([...left, ...inferOperand(node.right, after)]);
+      return limited([...left, ...inferOperand(node.right, guarded)]);
     }
     case 'conditional': {
-      const after = { ...context, guards: [...context.guards, node.test] };
+      const guarded = { ...context, guards: [...context.guards, node.test] };
       return limited(
-        [node.then, node.otherwise ?? []].flat().flatMap((branch) => infer(branch, after)),
+        [node.then, node.otherwise ?? []].flat().flatMap((branch) => infer(branch, guarded)),
       );
     }
     case 'filter':
@@ -123,14 +129,15 @@ export function ofConstant(
 }
 
 /**
- * The types of a left side that can be the result: `or` gives its left side if that is true, and `and` if it is false. A
- * type is *broken* if a condition may not give it, as a list is. Any other type is kept as it is.
+ * Keeps the types of a left side that can be the result: `or` gives its left side if that is true, and `and` if it is
+ * false. A type that is fine in a condition is kept as it is.
  */
 function keepIfResult(left: readonly PossibleType[], isOr: boolean): readonly PossibleType[] {
   return left.flatMap((possible): PossibleType | [] => {
     if (!isBroken(possible)) return possible;
     const { type, isTrue, from, onlyIf } = possible;
-    // Users are meant to replace an empty default of a role.
+    // Users are meant to replace an empty default of a role, so before `or` it may be true after all. That does not
+    // hold if an inner `and` or `or` has already fixed whether it is empty (`onlyIf`).
     const mayBeFilled = isOr && from?.isDefault === true && !onlyIf;
     // A value that is certainly false before `or`, or certainly true before `and`, leaves the result to the right side.
     const leavesToRight = isTrue === !isOr;
@@ -171,6 +178,7 @@ function narrow(
     for (const part of partsOf(node)) visit(part, node);
   };
   for (const node of context.guards) visit(node);
+  // These tests and filters check the type.
   if (['boolean', 'string', 'sameas', 'type_debug', 'true', 'false'].some((use) => uses.has(use)))
     return unknown;
   if ([...uses].every((use) => use.endsWith('defined'))) return possibles;
@@ -192,36 +200,24 @@ const ofFilter = typeTable({
   map: 'combine items2dict',
 });
 
+type FilterNode = Extract<ExpressionNode, { type: 'filter' | 'test' }>;
+
 function inferFilter(
-  { name, value, args }: Extract<ExpressionNode, { type: 'filter' | 'test' }>,
+  { name, value, args }: FilterNode,
   context: InferContext,
 ): readonly PossibleType[] {
   const filter = shortName(name);
-  const [first, second] = args.positional;
+  const [firstArgument] = args.positional;
   if (filter === 'mandatory') return infer(value, context);
-  // Under any key, a list gives the types of all its items. A map lacks the empty key, so nothing is reported for it.
+  // `first` and `last` give an item. For any key, here the empty one, a list answers with the types of all its items,
+  // and a map with no type that is reported.
   if (filter === 'first' || filter === 'last') return lookInto(infer(value, context), '');
   if (filter === 'ternary') return args.positional.flatMap((branch) => infer(branch, context));
+  // `ipaddr`, `ipv4` and `ipv6` give the address as a text, unless they are asked for a boolean.
   if (/^ip(?:addr|v4|v6)$/.test(filter))
-    return keyOf(first) === 'bool' ? unknown : [{ type: 'text', isTrue: true }];
+    return keyOf(firstArgument) === 'bool' ? unknown : [{ type: 'text', isTrue: true }];
   if (filter === 'regex_search') return [{ type: 'text', isTrue: true }, ...ofConstant(null)];
-  if (filter === 'default' || filter === 'd') {
-    const fallback = first === undefined ? [ofText('')] : infer(first, context);
-    const given = infer(value, context);
-    if (second === undefined && args.named.length === 0) return withFallback(given, fallback);
-    // `default(…, true)` also replaces an empty value. A value that may be empty, such as an environment variable,
-    // usually is empty, so its type is kept only as doubtful.
-    const filled = given.flatMap((possible): PossibleType | [] =>
-      possible.isTrue === false || possible.type === 'none'
-        ? []
-        : {
-            ...possible,
-            isTrue: true,
-            ...(!possible.isTrue && { onlyIf: 'filled', isDoubtful: true }),
-          },
-    );
-    return limited([...fallback, ...filled]);
-  }
+  if (filter === 'default' || filter === 'd') return inferDefault(value, args, context);
   if (filter === 'length' || filter === 'count') {
     // A length is true if the value is. `mayLose` marks a value that another definition may always override.
     const sizes = infer(value, context).filter(({ mayLose }) => mayLose !== true);
@@ -237,7 +233,31 @@ function inferFilter(
   return keepsWord ? [ofText('false')] : (ofFilter(filter) ?? unknown);
 }
 
-/** The types of `given | default(fallback)`. */
+/** The types of `value | default(…)`. */
+function inferDefault(
+  value: ExpressionNode,
+  args: FilterNode['args'],
+  context: InferContext,
+): readonly PossibleType[] {
+  const [first, second] = args.positional;
+  const fallback = first === undefined ? [ofText('')] : infer(first, context);
+  const given = infer(value, context);
+  if (second === undefined && args.named.length === 0) return withFallback(given, fallback);
+  // `default(…, true)` also replaces an empty value. A value that may be empty, such as an environment variable,
+  // usually is empty, so its type is kept only as doubtful.
+  const filled = given.flatMap((possible): PossibleType | [] =>
+    possible.isTrue === false || possible.type === 'none'
+      ? []
+      : {
+          ...possible,
+          isTrue: true,
+          ...(!possible.isTrue && { onlyIf: 'filled', isDoubtful: true }),
+        },
+  );
+  return limited([...fallback, ...filled]);
+}
+
+/** The types of `given | default(fallback)`. The fallback counts only if the value may really stay undefined. */
 function withFallback(
   given: readonly PossibleType[],
   fallback: readonly PossibleType[],

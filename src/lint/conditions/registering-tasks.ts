@@ -1,7 +1,11 @@
 /**
- * Says which tasks may have registered the result that a condition reads, such as `probe` in `when: probe is failed`.
- * That is the last such task before the condition if it certainly runs, and otherwise every task that registers the
- * name.
+ * Says which tasks may have registered the result that a condition reads:
+ *
+ *     - {command: systemctl is-active app, register: probe}
+ *     - {service: {name: app, state: started}, when: probe is failed}
+ *
+ * The answer is the last such task before the condition if that task certainly runs, and otherwise every task whose
+ * `register` can reach the condition.
  */
 import type { Definition } from '../../analysis/search/definitions.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
@@ -56,26 +60,31 @@ export function openRegistrations(
   const { project } = files;
   const listDefinitions = indexDefinitions(files, hosts);
   const byPlace = oncePerObject(
-    (all: readonly Registration[]) =>
+    (registrations: readonly Registration[]) =>
       new Map(
-        all.map((registration) => [keyOfRealSpan(project, registration.register), registration]),
+        registrations.map((registration) => [
+          keyOfRealSpan(project, registration.register),
+          registration,
+        ]),
       ),
   );
   return (name, { keyword, value: { source }, owners }) => {
-    const all = indexRegistrations(project).get(name);
-    if (all === undefined) return [];
+    const ofName = indexRegistrations(project).get(name);
+    if (ofName === undefined) return [];
     const findRegistration = ({ span }: Definition): Registration | undefined =>
-      byPlace(all).get(keyOfRealSpan(project, span));
+      byPlace(ofName).get(keyOfRealSpan(project, span));
+    // `owners` are the play, blocks and task around the condition. `until`, `failed_when` and `changed_when` see the
+    // result of their own task.
     const reader = { source, owners, seesOwnResult: keyword !== 'when' && keyword !== 'that' };
     const definitions = listDefinitions(name, source.path) ?? [];
-    // If an earlier task of the same file sets the name, it alone is `nearest`, and `earlier` has the definitions it
-    // replaces.
-    const [nearest, earlier] = chooseDefinitions(project, definitions, reader, name);
-    // The earlier definitions count too, unless the nearest one certainly runs last.
+    // If an earlier task of the same file sets the name, it alone is `nearest`, and `replaced` has the other
+    // definitions.
+    const [nearest, replaced] = chooseDefinitions(project, definitions, reader, name);
+    // The replaced definitions count too, unless the nearest one certainly runs last.
     const [last] = nearest.map(findRegistration);
     const owner = owners.at(-1);
     const isLast = last !== undefined && owner !== undefined && isLastBefore(project, last, owner);
-    const registrations = (isLast ? nearest : [...nearest, ...earlier]).map(findRegistration);
+    const registrations = (isLast ? nearest : [...nearest, ...replaced]).map(findRegistration);
     return registrations.every((registration) => registration !== undefined) ? registrations : [];
   };
 }
@@ -92,11 +101,13 @@ function isLastBefore(
   if (task.node === owner) return true;
   const containsOwner = (outer: Node | undefined): boolean =>
     outer !== undefined && outer.start <= owner.start && owner.end <= outer.end;
-  // A handler runs only if it is notified, a `rescue` only after a failure, and that failure ends its block early.
+  // A handler runs only if it is notified.
   const isHandler =
     classifyPath(project, list.path).kind === 'handlers' ||
     containsOwner(nodeAt(list.play, 'handlers'));
-  // `task.parts` has, for each block around the task, the section that it is in: `block`, `rescue` or `always`.
+  // In a block with a `rescue`, a failure ends `block` early, and `rescue` runs only after one. So the task may not
+  // have run, unless the condition is in the same section. `task.parts` has that section for each block around the
+  // task.
   const mayBePassedOver = task.blocks.some(
     (block, index) => nodeAt(block, 'rescue') !== undefined && !containsOwner(task.parts[index]),
   );

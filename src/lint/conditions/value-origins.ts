@@ -6,7 +6,8 @@
  *
  * It may find too few. What a filter computes has no origin, and neither has a file that nothing loads.
  *
- * A `Reader` is the place that evaluates the template. Its `owners` are the play, the blocks and the task around it.
+ * A `Reader` is the place that evaluates the template. Its `owners` are the play, the blocks and the task around it,
+ * outermost first.
  */
 import { parseText } from '../../analysis/jinja/parse-code.js';
 import { findItemName, listTaskLists } from '../../analysis/playbooks/tasks.js';
@@ -81,22 +82,24 @@ export function openOrigins(files: LintedFiles, hosts: LintedHosts | undefined):
 /** Describes a place in any file of the project as a reader of variables, with the play, blocks and task around it. */
 export function findReader({ files }: Project, { source, start }: Span): Reader {
   const root = /\.ya?ml$/.test(source.path) ? files.parseIf(source.path).root : undefined;
-  const all = root?.kind === 'list' ? listOwners(root) : [];
-  // The last play or task that starts before the place has it, unless it also ends before the place.
-  const before = countBefore(all, (owners) => (owners.at(-1)?.start ?? 0) <= start);
-  const owners = (all[before - 1] ?? []).filter(({ end }) => start < end);
+  const ownerChains = root?.kind === 'list' ? listOwners(root) : [];
+  // Take the last play or task that starts before the place. Of its owners, keep those that do not end before the
+  // place.
+  const startedCount = countBefore(ownerChains, (owners) => (owners.at(-1)?.start ?? 0) <= start);
+  const owners = (ownerChains[startedCount - 1] ?? []).filter(({ end }) => start < end);
   return { source, owners, seesOwnResult: false };
 }
 
 /** The `owners` of each play and task in a file, in the order of the text. */
 const listOwners = oncePerObject((root: Node): readonly (readonly Node[])[] => {
-  const all = listTaskLists(root).flatMap(({ play, tasks }) => {
+  const ownerChains = listTaskLists(root).flatMap(({ play, tasks }) => {
     const outer = play ? [play] : [];
     return [outer, ...tasks.map(({ blocks, node }) => [...outer, ...blocks, node])];
   });
-  return all.sort((a, b) => (a.at(-1)?.start ?? 0) - (b.at(-1)?.start ?? 0));
+  return ownerChains.sort((a, b) => (a.at(-1)?.start ?? 0) - (b.at(-1)?.start ?? 0));
 });
 
+/** The origins of a YAML value. Only a template that is one `{{ … }}` is followed further. A secret has no origins. */
 function followValue(value: Node | undefined, search: OriginSearch): readonly Node[] {
   if (value === undefined || isSensitive(value) || --search.budget.left < 0) return [];
   if (value.kind !== 'string' || !isTemplated(value.value)) return [value];
@@ -111,6 +114,7 @@ function followValue(value: Node | undefined, search: OriginSearch): readonly No
 /** These filters give their input, or some of the items of a list. */
 const keepingFilters = /^(?:mandatory|list|flatten|unique|sort|(?:select|reject)(?:attr)?)$/;
 
+/** The origins of an expression, which is a part of the template `text`. */
 function follow(
   node: JinjaNode | undefined,
   text: Spanned<string>,
@@ -123,6 +127,7 @@ function follow(
       .flatMap((part) => followValue(part, search));
   switch (node?.type) {
     case 'constant':
+      // Of the literals in a template, only an integer counts as a written value.
       return typeof node.value === 'bigint'
         ? [{ ...spanOf(wordSpan(text, node)), kind: 'int', value: node.value }]
         : [];
@@ -146,6 +151,7 @@ function follow(
       if (filter === 'ternary') return node.args.positional.flatMap(followPart);
       if (filter === 'dict2items') return followPart(node.value).map(toPairs);
       if (!keepingFilters.test(filter)) return [];
+      // `mandatory` passes any value on, and the other filters only a list.
       return followPart(node.value).filter(({ kind }) => filter === 'mandatory' || kind === 'list');
     }
     default:
@@ -167,9 +173,9 @@ function followName(name: string, search: OriginSearch): readonly Node[] {
   if (name === findItemName(task)) return followItems(task, search);
   const definitions = index(name, reader.source.path) ?? [];
   budget.left -= definitions.length;
-  // `nearest` are the definitions that can reach the reader. The kind `file` is a map that nothing is known to load.
-  const [nearest] = chooseDefinitions(project, definitions, reader, name);
-  return nearest
+  // The kind `file` is a definition in a map that nothing is known to load.
+  const [reaching] = chooseDefinitions(project, definitions, reader, name);
+  return reaching
     .filter((definition) => definition.kind !== 'file' && runsWith(definition, reader.source))
     .flatMap(({ kind, span, value }) =>
       // `set_fact` evaluates its value in its own task. Other variables are evaluated where they are read.
@@ -195,7 +201,7 @@ function followItems(task: Node | undefined, search: OriginSearch): readonly Nod
     : items;
 }
 
-/** The items that `dict2items` makes of a map, without their `key`. */
+/** The list that `dict2items` makes of a map, in which each item has only its `value`, and no `key`. */
 const toPairs = oncePerObject((map: Node): Node => {
   const toPair = (entry: Entry): MapNode => ({
     ...spanOf(entry),

@@ -1,7 +1,11 @@
 /**
- * Says whether a task that cannot work makes a play fail, which turns a warning into an error. A step is a task as the
- * interpreter of plays comes to it, so one task may have several steps, or none. These questions run the interpreter,
- * so ask them only about a finding.
+ * Says whether a task that cannot work makes a play fail, which turns a warning into an error. This one does not:
+ *
+ *     - copy: {src: motd, dest: ~}
+ *       ignore_errors: true
+ *
+ * A *step* is a task as one play comes to it, with the roles, includes and blocks around it. A task may have several
+ * steps, or none. Finding them follows whole plays and is slow, so ask these questions only about a finding.
  */
 import { listLoadingPlays } from '../../analysis/file-users/loaded-places.js';
 import type { Step } from '../../analysis/traces/steps.js';
@@ -58,10 +62,14 @@ export function isConditional(step: Step): boolean {
  * was guessed.
  */
 export function isGuessed({ use, parents }: Pick<TaskScope, 'use' | 'parents'>): boolean {
+  // `needs` is set for a role that Ansible finds only with another setting.
   return [use, ...parents].some((each) => each?.role.needs !== undefined);
 }
 
-/** Whether Ansible loads a step. It may not if only a guess leads there, or an include that can name any file. */
+/**
+ * Whether Ansible certainly loads a step. It may not if the step is reached only through a guessed role, or through an
+ * include whose name may be that of any file (`isWild`).
+ */
 export function isLoaded(step: Step): boolean {
   return !isGuessed(step) && !step.scope.conditions.some(({ isWild }) => isWild);
 }
@@ -87,13 +95,14 @@ function isNotified(step: Step): boolean {
 export function stopsOnFailure(step: Step): boolean {
   const isSwitchedOff = (owner: Node): boolean =>
     itemsAt(owner, 'when').some((condition) => flagOf(condition) === false);
-  const ignoring = listKeywordOwners(step)
+  // The innermost `ignore_errors` wins.
+  const ignoreErrors = listKeywordOwners(step)
     .map((owner) => nodeAt(owner, 'ignore_errors'))
     .findLast(Boolean);
   return (
     isLoaded(step) &&
     (!step.isHandler || isNotified(step)) &&
-    (ignoring === undefined || flagOf(ignoring) === false) &&
+    (ignoreErrors === undefined || flagOf(ignoreErrors) === false) &&
     nodeAt(step.node, 'failed_when') === undefined &&
     !listEnclosing(step).some((owner) => isSwitchedOff(owner) || nodeAt(owner, 'rescue'))
   );

@@ -1,6 +1,10 @@
 /**
- * The rule for values that lose to others by Ansible's precedence. It takes the overrides that `overrides.ts` has collected,
- * and reports values that win only by the alphabet, maps that lose keys, and values that no host ends up with.
+ * The rule for values that lose to others by Ansible's precedence. It reports values that win only by the alphabetical
+ * order of two groups, maps that lose keys, and values that no host ends up with.
+ *
+ * In an `Override`, the variable `high` wins over the variable `low` on some hosts, as `port` in `host_vars/web1` does
+ * over `port` in `group_vars/web`. Each side is a `Setting`: a YAML `entry`, and the `layer`, or map of variables, that
+ * has it.
  */
 import { relateGroups } from '../../analysis/vars-use/other-uses.js';
 import { memo } from '../../base/data/memo.js';
@@ -23,33 +27,43 @@ export function findLosingValues(files: LintedFiles, hosts: LintedHosts): readon
   const { use, scanned } = files;
   const { inventory } = hosts;
   const groups = relateGroups(inventory.listGroups(), use);
+  // Finds the sources of the inventory that were not read, and that may prove a finding wrong.
   const doubts = openDoubts(files, hosts);
   const context = { use, groups, doubts, isTyped: inventory.format === 'typed' };
-  // A value that loses by the alphabet is not also reported as unused.
-  const alphabetical = new Map<string, Diagnostic[]>();
+  // A value that loses by the alphabet is not also reported as unused. This keeps those findings by the losing value.
+  const alphabetByLoser = new Map<string, Diagnostic[]>();
   const winsByAlphabet = overrides.flatMap((override) => {
-    const byAlphabet = checkAlphabet(override, context);
-    for (const { diagnostic } of byAlphabet)
-      memo(alphabetical, identify(override.low), () => []).push(diagnostic);
-    return byAlphabet;
+    const findings = checkAlphabet(override, context);
+    for (const { diagnostic } of findings)
+      memo(alphabetByLoser, identify(override.low), () => []).push(diagnostic);
+    return findings;
   });
+  // Checks a value of a variables file that the typed inventory overrides. It gives undefined for any other value.
   const checkTyped = typedOverrideChecker(context, inventory.listHosts());
   // Other inventories may need the `defaults` of a file that this one includes.
   const mayBeShared = ({ layer, entry }: Setting): boolean =>
     layer.isDefaults === true && entry.source.path !== inventory.path;
-  const losses = unused
+  const unusedValues = unused
     .filter((value) => !mayBeShared(value))
     .flatMap((value) =>
       (checkTyped(value) ?? checkUnusedValue(value, context)).map((finding) => ({
         ...finding,
+        // The finding is dropped if one of these is printed: that of the alphabet, or that of a duplicate host.
         explainedBy: [
-          ...(alphabetical.get(identify(value)) ?? []),
+          ...(alphabetByLoser.get(identify(value)) ?? []),
           ...listWarningsOfCopies(scanned, value.entry),
         ],
       })),
     );
-  const ofShared = overrides.filter(({ low }) => mayBeShared(low)).flatMap(checkSharedDefault);
-  return [...winsByAlphabet, ...findReplacedMaps(files, hosts, context), ...losses, ...ofShared];
+  const lostSharedDefaults = overrides
+    .filter(({ low }) => mayBeShared(low))
+    .flatMap(checkSharedDefault);
+  return [
+    ...winsByAlphabet,
+    ...findReplacedMaps(files, hosts, context),
+    ...unusedValues,
+    ...lostSharedDefaults,
+  ];
 }
 
 /**
@@ -70,6 +84,7 @@ function checkSharedDefault({ high, low }: Override): readonly Foldable[] {
     },
   );
   return [
+    // Either value may be a secret, so the excerpts of the finding hide both.
     { diagnostic: { ...finding, secrets: [[spanOf(entry.value), spanOf(high.entry.value)]] } },
   ];
 }

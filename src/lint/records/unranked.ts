@@ -1,6 +1,7 @@
 /**
- * The other codes without a rank: advice, the warnings that only the gate finds, and what `lint` says about its own run.
- * Each entry has the rules that find a code, and says how `lint` and the gate (`diff --fail-on`) treat it.
+ * Lists diagnostic codes that are printed after the more serious ones of the same severity: advice, the warnings that
+ * only `diff --fail-on` finds, and what `lint` says about its own run. Each entry has the rules that find the code, and
+ * says how `lint` and `diff --fail-on` treat it. `rule(['files'], find)` calls `find` with the inputs that it names.
  * `record.ts` explains the fields, and has the defaults for those that are left out.
  */
 import { findBrokenConditions } from '../conditions/broken-conditions.js';

@@ -1,4 +1,12 @@
-/** Finds keys that one YAML map, or one host line of an INI file, has twice: in inventories, variables files, plays and tasks. */
+/**
+ * Finds keys that one YAML map, or one host line of an INI file, has twice: in inventories, variables files, plays and
+ * tasks. Ansible keeps only the last copy:
+ *
+ *     when: is_primary    # lost, and reported
+ *     when: is_enabled
+ *
+ * The rule works on `Item`s, which are the entries, list items and INI lines of a file as they are written.
+ */
 import type { Project } from '../../analysis/playbooks/model.js';
 import { listDistinctScopes, listTaskFiles } from '../../analysis/playbooks/scope-files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -22,14 +30,15 @@ import { spellingOf } from '../../analysis/host-files/trace-writers.js';
 export function findDuplicateKeys({ scanned, project }: LintedFiles): readonly Foldable[] {
   return [...scanned, ...scanSuspectTasks(project)].flatMap(checkFile).map((finding) => ({
     diagnostic: finding,
+    // A hint in the lines of a host is dropped if that whole host is reported as a duplicate.
     explainedBy: finding.severity === 'hint' ? listWarningsOfCopies(scanned, finding.span) : [],
   }));
 }
 
 /** The playbooks and files of tasks that may have a duplicate. Those of an installed role count if a play uses it. */
 function scanSuspectTasks(project: Project): readonly LintedFile[] {
-  const { system, all } = project.files;
-  const used = once(
+  const { system, all: allFiles } = project.files;
+  const usedPaths = once(
     () =>
       new Set(
         listDistinctScopes(project)
@@ -39,14 +48,15 @@ function scanSuspectTasks(project: Project): readonly LintedFile[] {
   );
   return parseTaskSources(project, mayRepeatKey).flatMap(({ kind, source }) => {
     const { path } = source;
-    if (kind !== 'list' || all.isUnlocked(path)) return [];
-    if (isThirdParty(project, path) && !used().has(path)) return [];
+    // Playbooks and files of tasks are lists. A file that git-crypt has unlocked is secret.
+    if (kind !== 'list' || allFiles.isUnlocked(path)) return [];
+    if (isThirdParty(project, path) && !usedPaths().has(path)) return [];
     return scanFile(source, 'tasks') ?? [];
   });
 }
 
 function checkFile({ root, content }: LintedFile): readonly Diagnostic[] {
-  // In INI, only the variables in the line of a host can be duplicates.
+  // In INI, only the variables of one host can be duplicates. Its line is two levels down, below a section.
   const maps =
     content === 'ini' ? root.children.flatMap(({ children }) => children) : subtreeOf(root);
   return maps.flatMap(({ children }) =>
@@ -62,10 +72,11 @@ function checkFile({ root, content }: LintedFile): readonly Diagnostic[] {
 function identifyKey(item: Item): string | undefined {
   const { key } = item;
   if (key === undefined || key === '<<') return undefined;
+  // A key that YAML may read as a number, a boolean or null is compared as it is written, with its quotes.
   return /^(?:[-+.\d~]|(?:true|false|yes|no|on|off|null)$)/i.test(key) ? textAt(item) : key;
 }
 
-const collectTexts = oncePerObject(
+const collectLeafTexts = oncePerObject(
   (item: Item) => new Set(listLeaves(item).map(({ text }) => text)),
 );
 
@@ -77,6 +88,7 @@ const collectMeanings = oncePerObject((item: Item): ReadonlySet<string> => {
   const isList = listKeyword.test(item.key ?? '') && item.children.length > 0;
   return new Set(
     (isList ? item.children : [item]).map((value) =>
+      // This drops quotes around a word, path or template without escapes, so that `"web"` equals `web`.
       spellingOf(writtenValue(value).replace(/^(["'])([a-z/{][^\\]*)\1$/i, '$2')),
     ),
   );
@@ -93,11 +105,11 @@ function adviseInTasks({ key = '', parent }: Item): string {
 
 /** Reports an earlier copy of a key. It is a warning if something in its value is missing from the last copy. */
 function reportDuplicate(first: Item, last: Item, isInTasks: boolean): Diagnostic {
-  const kept = collectTexts(last);
-  const isRepeated =
+  const keptTexts = collectLeafTexts(last);
+  const isRepeatedInLast =
     isInTasks && [...collectMeanings(first)].every((value) => collectMeanings(last).has(value));
-  const lost = isRepeated ? [] : listLeaves(first).filter(({ text }) => !kept.has(text));
-  const names = lost.flatMap(({ name }) => name ?? []);
+  const lost = isRepeatedInLast ? [] : listLeaves(first).filter(({ text }) => !keptTexts.has(text));
+  const lostKeys = lost.flatMap(({ name }) => name ?? []);
   const report = (result: string, help: string): Diagnostic =>
     diagnostic('lint/duplicate-key', first, `\`${first.key ?? ''}\` is written twice${result}`, {
       related: [{ span: spanOf(last), message: 'Ansible keeps only this one' }],
@@ -106,12 +118,15 @@ function reportDuplicate(first: Item, last: Item, isInTasks: boolean): Diagnosti
   if (subtreeOf(first).some(({ anchor }) => anchor !== undefined))
     return asHint(report(', and only aliases use the first value', 'rename the first key'));
   if (lost.length === 0) return asHint(report(', but nothing is lost', 'remove the first one'));
-  return names.length === 0
+  return lostKeys.length === 0
     ? report(
         ', so the first value is lost',
         isInTasks ? adviseInTasks(first) : 'keep the one that is right',
       )
-    : report(`, so ${someNames(names)} ${agreeing(names, 'is', 'are')} lost`, 'merge the two');
+    : report(
+        `, so ${someNames(lostKeys)} ${agreeing(lostKeys, 'is', 'are')} lost`,
+        'merge the two',
+      );
 }
 
 /** A value without keys of its own, somewhere below a repeated key. */
@@ -122,6 +137,7 @@ interface Leaf {
   readonly name: string | undefined;
 }
 
+/** The leaves below a key. `db: {port: 80, users: [a, b]}` has two, since a list counts as one value. */
 function listLeaves(item: Item, path: readonly string[] = []): readonly Leaf[] {
   const { children } = item;
   if (children.length > 0 && children.every(({ key }) => key !== undefined))

@@ -1,6 +1,11 @@
 /**
- * Judges a role or file that a play names, and that is not there. Such a *gap* gets a made-up call in the catalog, and
- * this gives that call its fault.
+ * Says how a play fails if a role or file that it names is not there:
+ *
+ *     - include_tasks: setup.yml    # no such file, so the hosts for which the condition holds may fail
+ *       when: needs_setup
+ *
+ * The `gap` is the record of what is missing. The `call` stands in for it in the list of a host's tasks, and gets a
+ * `Fault`: the reason why it fails, and how certain that is.
  */
 import { basename } from 'node:path';
 import { textAt } from '../../../base/source/source.js';
@@ -24,11 +29,15 @@ export function findMissingPart(call: Call, gap: Gap): Fault | undefined {
   return toFault({ kind: 'missing part', gap }, gap.span, {
     isCertain: false,
     isConditional: conditions.length > 0 && isIncluded,
+    // `ignore_errors` and `rescue` are taken to catch only a missing file of variables.
     isCaught: step.task?.action === 'include_vars' && mayIgnoreFailure(call),
   });
 }
 
-/** Whether the missing file of an `include_vars` may be there when Ansible runs. A name that is computed may be optional. */
+/**
+ * Whether the missing file of an `include_vars` may be no fault: its name is computed, so that it may be optional, or
+ * it may exist where Ansible runs, because Git ignores it or it lies outside the checkout.
+ */
 export function mayExistElsewhere(step: Step, { name, span }: Gap): boolean {
   const place = placeOf(step);
   return (
