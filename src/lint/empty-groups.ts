@@ -1,6 +1,12 @@
 /**
- * Finds groups in `ansible.groups` whose condition is not true for any host. Skips inventories with
- * upstreams or host sources, because the result may depend on their states and records.
+ * Finds a group under `ansible.groups` of a typed inventory whose condition is not true for any host:
+ *
+ *     ansible:
+ *       groups:
+ *         legacy: release == 'buster'    # no host has that value
+ *
+ * Skips an inventory that takes values from other inventories (upstreams) or hosts from data (host sources), because
+ * the group may then be empty only for now.
  */
 import { diagnostic, inFileOrder, type Diagnostic } from '../base/diagnostics/diagnostic.js';
 import { constructedGroup } from '../inventory/model/safe-name.js';
@@ -15,6 +21,7 @@ export function findEmptyGroups(linted: Linted): RuleFinding[] {
   const { ansible, upstreams } = inventoryOf(linted);
   if (!hasHosts(linted) || upstreams.length > 0 || linted.resolution.loaded.hostSources) return [];
   const { groups } = linted.resolution.resolved;
+  // Finds the warnings that the condition at a span could not be evaluated.
   const findSkipped = finderWithin(
     linted.resolution.diagnostics.filter(({ code }) => code === 'resolve/expression-skipped'),
   );
@@ -26,8 +33,10 @@ export function findEmptyGroups(linted: Linted): RuleFinding[] {
         help: 'remove the group, or correct its condition',
       });
       const { expression } = group;
-      // A condition that fails or has a misspelt name needs to be corrected, not removed.
+      // A condition that fails or has a misspelt name needs to be corrected, not removed. The findings in `explainedBy`
+      // say so, and can replace this one.
       const explainedBy = [...findSkipped(expression.span), ...unknownNamesIn(expression, linted)];
+      // A group that a play may rely on gets no fix that removes it either.
       const isTargeted = findGroupTarget(linted, constructedGroup(group.name)) !== undefined;
       return explainedBy.length > 0 || isTargeted
         ? { diagnostic: finding, explainedBy }

@@ -1,4 +1,7 @@
-/** Finds templates of services that are written for another engine: plays render them as Jinja. */
+/**
+ * Finds a template in the `configs` of a typed inventory's service that is written for another engine, such as the file
+ * `app.conf.gotmpl` or the inline text `{{ .Port }}`. Plays would render it as Jinja.
+ */
 import { looksLikeGo } from '../analysis/templates/syntax-errors.js';
 import { diagnostic } from '../base/diagnostics/diagnostic.js';
 import type { Template } from '../inventory/model/inventory.js';
@@ -34,5 +37,6 @@ export function findForeignTemplates(linted: Linted): Finding[] {
 function findEngine({ file, inline }: Template): string | undefined {
   if (file !== undefined) return enginesBySuffix.get(file.value.split('.').at(-1) ?? '');
   const text = inline?.value ?? '';
+  // Within `{% raw %} … {% endraw %}`, the syntax of Go is meant to reach the host.
   return looksLikeGo(text) && !text.includes('endraw') ? 'Go' : undefined;
 }

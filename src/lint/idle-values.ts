@@ -1,9 +1,15 @@
 /**
- * Finds the *idle* values of a typed inventory, which have no effect: those that are overridden on every host, and those
- * that every host would also get from a lower layer, such as a tag of a lower order. If this applies to a whole map, it
- * is reported once. `trace-values.ts` works out which values the hosts need.
+ * Finds the *idle* values of a typed inventory, which have no effect: those that are overridden on every host, and
+ * those that every host would also get from a lower layer, such as a tag of a lower `order`:
  *
- * Its *neighbours* are the other inventories that read the same files. A value that a neighbour needs is not idle.
+ *     vars: {port: 80}                            # idle: overridden on the only host
+ *     tags:
+ *       web: {vars: {port: 8080}}
+ *     hosts:
+ *       web1: {tags: [web], vars: {port: 8080}}   # idle: repeats the value of the tag
+ *
+ * A map that is idle as a whole is reported once. A value is not idle if a *neighbour* needs it, which is another
+ * inventory that reads the same files.
  */
 import { diagnostic, type Diagnostic } from '../base/diagnostics/diagnostic.js';
 import { groupedBy } from '../base/data/grouped-by.js';
@@ -27,6 +33,7 @@ type ValueEffect = 'used' | 'loses' | 'repeats';
 /** Yields findings, and `undefined` wherever the caller may pause. */
 export function* findIdleValues(linted: Linted): Generator<RuleFinding | undefined> {
   const { resolved } = linted.resolution;
+  // `trace.wins` has the entries that some host needs, and `trace.repeats` those that a host would get anyway.
   const trace = yield* traceValues(resolved);
   const neighbourEffects = yield* effectsInNeighbours(linted);
   const effectOf = (entry: Entry): ValueEffect => {
@@ -35,13 +42,13 @@ export function* findIdleValues(linted: Linted): Generator<RuleFinding | undefin
     const neighbourEffect = neighbourEffects?.get(linted.locationKey(entry));
     if (neighbourEffect === 'used') return 'used';
     if (hasKeys(entry)) return combineEffects(entriesOf(value).map(effectOf));
-    // An alias may carry the value to a place where it wins.
+    // A YAML alias may carry the value to a place where it wins. `trace.nodes` has all values that a host gets.
     if (trace.nodes.has(value) && hasInlineValue(entry)) return 'used';
     return trace.repeats.has(entry) || neighbourEffect === 'repeats' ? 'repeats' : 'loses';
   };
   const idleValues: IdleValue[] = [];
   for (const { vars, ...layer } of layersOf(linted)) {
-    // The values are not judged if no host gets this map, or if a future row of a host source may get it.
+    // The values are not judged if no host gets this map, or if a host that a host source adds later may get it.
     if (!trace.reached.has(vars) || isReachedByData(linted, vars)) continue;
     for (const idleEntry of idleIn(vars, [], effectOf))
       if (!linted.mayBeUsedElsewhere(idleEntry.entry)) idleValues.push({ ...idleEntry, ...layer });
@@ -50,7 +57,8 @@ export function* findIdleValues(linted: Linted): Generator<RuleFinding | undefin
   const isInTag = tagTester(linted);
   for (const idle of idleValues) {
     const warning = diagnosticOf(idle, trace, isInTag);
-    // The warning on the whole map replaces these findings, unless its code is off or has a lower level.
+    // A redundant map may have overridden parts. `explainedBy` hides their findings behind the warning on the whole
+    // map, unless the user has turned that warning off or lowered its level.
     for (const lost of listLostParts(idle, effectOf))
       yield {
         diagnostic: diagnosticOf({ ...idle, ...lost }, trace, isInTag),
@@ -71,7 +79,10 @@ export function* findIdleValues(linted: Linted): Generator<RuleFinding | undefin
   }
 }
 
-/** Returns a test for whether a place is in the `vars` of a tag. Only a value from there can be beaten by a higher `order`. */
+/**
+ * Returns a test for whether a place is in the `vars` of a tag. Only a value from there can be beaten by a higher
+ * `order`.
+ */
 function tagTester(linted: Linted): (span: Span) => boolean {
   const tags = [...inventoryOf(linted).tags.values()].flatMap(listTagEntries);
   const overlaps = overlapTest(tags.flatMap(({ vars }) => vars ?? []));
@@ -137,12 +148,14 @@ function* findOrderingEntries(
   const ofMaps = idleValues.filter(isOfMap);
   const neededForKeyOrder = new Set(ofMaps.map(({ entry }) => entry));
   if (ofMaps.length === 0) return neededForKeyOrder;
+  // For each of these variables, the lists of values that hosts merge.
   const sequences = yield* sequencesNamed(resolved, new Set(ofMaps.map(variableOf)));
   // The other idle values count as removed already. Each value of a map is then removed on trial, and stays in
   // `neededForKeyOrder` if that would change what a host gets.
   const removed = idleValues.flatMap((value) => (isOfMap(value) ? [] : value.entry));
   const remove = yield* removerFrom(sequences, new Set(neededForKeyOrder), new Set(removed));
   for (const value of ofMaps) {
+    // `remove` returns false, and undoes the removal, if a value or the order of keys would change.
     if (remove(value.entry, variableOf(value))) neededForKeyOrder.delete(value.entry);
     yield undefined;
   }

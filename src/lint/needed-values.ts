@@ -1,6 +1,5 @@
 /**
- * Decides which of the entries that set one variable on one host are needed. It replays the merge of these entries, from
- * the lowest order to the highest, and keeps track of the ones that still matter:
+ * Decides which of the entries that set one variable on one host of a typed inventory are needed:
  *
  *     vars: {port: 80}                   # overridden
  *     tags:
@@ -8,12 +7,13 @@
  *     hosts:
  *       web1: {tags: [web], vars: {port: 8080}}   # repeats the value of the tag
  *
- * A value is needed if removing it would change what the host gets: it is part of the result, or hides another value that
- * would otherwise appear. It is also needed if it is not known yet, or if a YAML alias copies it to a place where it wins.
- * Of several equal values, one that is needed for another reason is kept, or else the lowest.
+ * A value is needed if removing it would change what the host gets: it is part of the result, or hides another value
+ * that would otherwise appear. It is also needed if it is not known yet, or if a YAML alias copies it to a place where
+ * it wins. Of several equal values, one that is needed for another reason is kept, or else the lowest.
  *
- * `traceEntries` gives the history of the merge: for each path of the variable, a list of *steps*. `fold` goes through
- * these steps, and calls the handler for each kind of step to update the `Survivors`.
+ * The code replays the merge, from the lowest *order* (the precedence of a tag, say) to the highest. `traceEntries`
+ * lists the steps of the merge for each path of the variable, such as `db` and `db.port`. `fold` calls one handler for
+ * each step, and the handlers keep track of the `Survivors`, the entries that still matter.
  */
 import {
   fold,
@@ -28,7 +28,7 @@ import { pushAll } from '../base/data/arrays.js';
 import type { Span } from '../base/source/source.js';
 import { entriesOf } from '../formats/yaml/look-up.js';
 
-/** The effect of each source value on the hosts. A non-empty map is classified by its entries. */
+/** What each written value does for the hosts, collected over all of them. A map with keys is judged by its entries. */
 export interface Marks {
   /** Values that some host gets, or that hide another value on some host. */
   readonly wins: Set<Entry>;
@@ -84,18 +84,24 @@ export function valueMarker(marks: Marks): MarkValues {
   };
   // `write` applies a value at this path. `cover` applies a value at a parent path that hides this one. `drop` is for a
   // value that the merge ignores. The type argument `undefined` says that the steps carry no data about their layers.
-  const algebra: Algebra<undefined, Survivors> = {
+  const handlers: Algebra<undefined, Survivors> = {
     initial: noSurvivors,
     drop: (lower) => lower,
     write(lower, step) {
-      if (lower.choice !== undefined && isLeaf(step) && identical(lower.choice.node, step.node)) {
+      // The step repeats the value that wins so far.
+      if (
+        lower.choice !== undefined &&
+        isPlainReplacement(step) &&
+        identical(lower.choice.node, step.node)
+      ) {
         pushAll(lower.choice.repeaters, listWritten(step));
         return lower;
       }
-      if (step.keepsLower) return extended(lower, step);
+      // The step merges with the lower value, as a map does, or adds to it.
+      if (step.keepsLower) return afterExtending(lower, step);
       // `lowerKind` is the kind of the value that was there before, if there was one.
       if (step.lowerKind !== undefined) markOverridden(lower, step.writers[0].entry);
-      return replaced(lower, step);
+      return afterReplacing(lower, step);
     },
     cover(lower, { writer, isCertain }) {
       // An uncertain cover is a value that is not known yet. It may be a map that merges, so the lower values are
@@ -107,7 +113,7 @@ export function valueMarker(marks: Marks): MarkValues {
   };
   return (orders, hostName) => {
     host = hostName;
-    markPath(traceEntries(orders), marks, algebra);
+    markPath(traceEntries(orders), marks, handlers);
   };
 }
 
@@ -119,13 +125,19 @@ function listSurvivors({ needed, redundant, choice }: Survivors): Entry[] {
   return [...needed, ...redundant, ...(choice?.writers ?? []), ...(choice?.repeaters ?? [])];
 }
 
-/** The entries that set the value in this step of the merge. */
+/**
+ * The entries that set the value in this step of the merge. `duplicates` are those of the same order with an identical
+ * value.
+ */
 function listWritten({ writers, duplicates }: Write<undefined>): Entry[] {
   return [...writers, ...duplicates].map(({ entry }) => entry);
 }
 
-/** Whether repeating this value in a higher layer would change nothing. */
-function isLeaf({ effect, node, writers }: Write<undefined>): boolean {
+/**
+ * Whether the step is one entry that replaces the lower value, and is no map. Repeating it higher up would change
+ * nothing.
+ */
+function isPlainReplacement({ effect, node, writers }: Write<undefined>): boolean {
   return effect === 'replace' && node.kind !== 'map' && writers.length === 1;
 }
 
@@ -134,7 +146,7 @@ export function hasKeys({ value }: Entry): boolean {
 }
 
 /** Updates the survivors for a value that adds to the lower one. */
-function extended(lower: Survivors, step: Write<undefined>): Survivors {
+function afterExtending(lower: Survivors, step: Write<undefined>): Survivors {
   const { node, lowerKind } = step;
   const entries = listWritten(step).filter((entry) => !hasKeys(entry));
   const addsNothing = node.kind === 'map' || (node.kind === 'list' && node.items.length === 0);
@@ -146,7 +158,7 @@ function extended(lower: Survivors, step: Write<undefined>): Survivors {
   pushAll(lower.needed, lower.choice?.writers ?? []);
   pushAll(lower.needed, entries);
   pushAll(lower.redundant, lower.choice?.repeaters ?? []);
-  lower.choice = isLeaf(step) ? { node, writers: entries, repeaters: [] } : undefined;
+  lower.choice = isPlainReplacement(step) ? { node, writers: entries, repeaters: [] } : undefined;
   lower.blocksLowerMerge = true;
   return lower;
 }
@@ -155,18 +167,19 @@ function extended(lower: Survivors, step: Write<undefined>): Survivors {
 const mergingKinds: readonly (Node['kind'] | undefined)[] = ['map', 'list', 'unknown'];
 
 /** Updates the survivors for a value that replaces the lower one. */
-function replaced(lower: Survivors, step: Write<undefined>): Survivors {
+function afterReplacing(lower: Survivors, step: Write<undefined>): Survivors {
   const { node, effect, lowerKind, duplicates } = step;
   const entries = listWritten(step);
   const hasLower = lowerKind !== undefined || lower.blocksLowerMerge;
   // Whether this value would merge with a lower map or list, if it met one.
   const couldMerge =
     node.kind === 'unknown' ? node.mayBeMap : effect !== 'replace' && effect !== 'unset';
+  // The lower entries stay needed only if they keep this value from merging with one that they hide.
   const survivors: Survivors = {
     needed:
       couldMerge && lower.blocksLowerMerge ? lower.needed.concat(lower.choice?.writers ?? []) : [],
     redundant: [],
-    choice: isLeaf(step) ? { node, writers: entries, repeaters: [] } : undefined,
+    choice: isPlainReplacement(step) ? { node, writers: entries, repeaters: [] } : undefined,
     blocksLowerMerge:
       effect === 'unset' ? hasLower : lower.blocksLowerMerge || mergingKinds.includes(lowerKind),
     isSet: effect !== 'unset',
@@ -189,12 +202,12 @@ function replaced(lower: Survivors, step: Write<undefined>): Survivors {
 function markPath(
   path: Trace<undefined>,
   marks: Marks,
-  algebra: Algebra<undefined, Survivors>,
+  handlers: Algebra<undefined, Survivors>,
 ): boolean {
-  const { needed, redundant, choice, isSet } = fold(path, algebra);
+  const { needed, redundant, choice, isSet } = fold(path, handlers);
   let hasContent = needed.length > 0 || choice !== undefined;
   for (const child of path.children.values())
-    if (markPath(child, marks, algebra)) hasContent = true;
+    if (markPath(child, marks, handlers)) hasContent = true;
   markNeeded(needed, marks);
   // An entry that adds nothing, such as `{}`, is still needed if nothing else gives the path a value.
   if (hasContent) for (const entry of redundant) marks.repeats.add(entry);

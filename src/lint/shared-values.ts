@@ -1,7 +1,9 @@
 /**
- * Finds large inventories whose hosts share most of their values. Their plays would start much
- * sooner through the inventory plugin. Generates the output for the script and for the plugin to
- * compare the sizes.
+ * Finds a large typed inventory whose plays would start much sooner through the inventory plugin. As a script, the
+ * inventory repeats a shared value for each host, while the plugin gets it once. The rule generates both outputs, and
+ * compares their sizes.
+ *
+ * That takes time, so the functions are generators, which yield `undefined` wherever the caller may pause.
  */
 import { emitListChunks, type ListChunk } from '../ansible/output/list.js';
 import { emitForPlugin } from '../ansible/output/plugin-output.js';
@@ -15,7 +17,7 @@ import type { ResolvedInventory } from '../inventory/resolve/resolved-host.js';
 /** Ansible reads smaller outputs quickly enough. */
 const minOutputBytes = 5_000_000;
 /** How much output to generate between two pauses. */
-const bytesPerStep = 250_000;
+const bytesPerPause = 250_000;
 
 export function* findSharedValues(linted: Linted): Generator<Finding | undefined> {
   const span = settingSpan(linted);
@@ -28,11 +30,12 @@ export function* findSharedValues(linted: Linted): Generator<Finding | undefined
   );
 }
 
-/** Pauses now and then, and returns a sentence with both sizes if the plugin is worth setting up. */
+/** Returns a sentence with both sizes if the plugin would more than halve a large output. */
 export function* describeWaste(
   resolved: ResolvedInventory,
   usesPlugin: () => boolean,
 ): Generator<undefined, string | undefined> {
+  // With this setting, the script already puts shared values on groups.
   if (resolved.inventory.ansible.variables === 'groups') return undefined;
   const currentSize = yield* measure(emitListChunks(resolved, false));
   if (currentSize < minOutputBytes || usesPlugin()) return undefined;
@@ -45,17 +48,17 @@ export function* describeWaste(
 /** Counts the bytes of an output. */
 function* measure(chunks: Iterable<ListChunk>): Generator<undefined, number> {
   let size = 0;
-  let nextPause = bytesPerStep;
+  let nextPause = bytesPerPause;
   for (const { text } of chunks) {
     size += Buffer.byteLength(text);
     if (size < nextPause) continue;
-    nextPause = size + bytesPerStep;
+    nextPause = size + bytesPerPause;
     yield undefined;
   }
   return size;
 }
 
-/** The section with the settings for Ansible, or else that of the hosts. */
+/** Where the finding stands: at the key `ansible` of the inventory, or else at `hosts`. */
 function settingSpan({ resolution }: Linted): Span | undefined {
   const root = resolution.loaded.workspace.documents[0]?.root;
   return root?.kind === 'map'

@@ -1,9 +1,10 @@
 /**
- * For the editor: finds where a position in a file is evaluated, which means at which steps of which plays, and for which
- * hosts. A file of the inventory counts for the hosts that get its variables. Any other file counts for the hosts of the
- * plays that use it.
+ * For the editor: finds for which hosts, and where in which plays, a position in a file is evaluated. With the cursor
+ * on `{{ port }}` in a template of the role `web`, these are the tasks that render it, each with the hosts that run it.
+ * A file of the inventory counts for the hosts that get its variables.
  *
- * A *step* is a task, or the start of a play or role, at one place of a run.
+ * The main function is `findPlaces`. It gives *steps*: a step is a task, or the start of a play or role, at one place
+ * of a run.
  */
 import { dirname, sep } from 'node:path';
 import type { Definition } from '../search/definitions.js';
@@ -46,44 +47,33 @@ export interface WrittenVariable {
   readonly hostvars?: string | true | undefined;
 }
 
-/** `cut short` if steps were left out, and `none` if no play is known to run the file: the hosts then have only their inventory. */
+/**
+ * `cut short` if steps were left out. `none` if no play is known to run the file: the hosts then have only their
+ * inventory.
+ */
 export type Completeness = 'whole' | 'cut short' | 'none';
 
 interface Places {
   readonly plays: Plays;
-  /** All hosts with their variables files. */
+  /** The hosts in question, with the values of their `group_vars` and `host_vars`. */
   readonly shown: ResolvedInventory;
-  /** `undefined` stands for the inventory without a play. The hosts are those of `shown`. */
+  /** The hosts that count at each step. The key `undefined` stands for the inventory without a play. */
   readonly hostsByStep: ReadonlyMap<Step | undefined, readonly ResolvedHost[]>;
   readonly reach: Completeness;
 }
 
 type StepLister = (run: PlayRun, host: string) => readonly Step[];
 
-/** Each step costs a view of its hosts. */
+/** More steps are left out, since the variables of the hosts must be computed for each. */
 const maxSteps = 200;
 
 const foldersOfRole = [...roleParts, 'templates'] as const;
 
-/** Which plays use a file, and how. A template outside a role is found only through the tasks that name it. */
-export function findUse(project: Project, path: string): FileUse | undefined {
-  const target = project.files.realPath(path);
-  // This is the usual case, and needs no walk of the project.
-  const inRoles = listScopes(project).filter(
-    ({ use }) => use !== undefined && target.startsWith(use.role.path + sep),
-  );
-  const [role] = inRoles.map(({ use }) => use?.role.path ?? '').sort((a, b) => b.length - a.length);
-  if (role !== undefined && liesIn({ files: project.files, root: role }, target, ...foldersOfRole))
-    return { users: [...new Set(inRoles.map(({ play }) => play))], kind: 'content', role };
-  const search = (): ReturnType<typeof openFileUses> => openFileUses(project, []);
-  return (
-    findDirectUse(project, target) ?? project.files.all.keep(project, 'file uses', search)(target)
-  );
-}
-
 /**
- * At a variable, the steps that read it there; if it is set there, all steps that read it. Without such steps, or without
- * a variable, the starts of the roles or plays that have the position.
+ * The steps and hosts for a position:
+ * - where a variable is read, the steps that read it there;
+ * - where a variable is set, all steps that read it;
+ * - without such steps or without a variable, the starts of the roles or plays that use the file.
  */
 export function findPlaces(
   subject: Subject,
@@ -92,6 +82,7 @@ export function findPlaces(
   const { inventory, shown: resolved } = subject;
   const plays = openPlaysOf(subject);
   const playbookDir = findPlaybookDir(plays.project, source) ?? subject.play.playbookDir;
+  // Adds the variables files beside the playbook. `keep` caches the result.
   const shown = inventory.files.keep(
     inventory,
     `shown ${playbookDir ?? ''}`,
@@ -110,11 +101,29 @@ export function findPlaces(
     if (named.length > 0) places.hostsByStep.set(undefined, named);
     return places;
   }
-  if (isOfInventory(inventory, source, variable)) addOwners(places, source, variable);
-  if (places.hostsByStep.size === 0) addUsers(places, source, variable, offset);
+  if (isOfInventory(inventory, source, variable)) addInventoryPlaces(places, source, variable);
+  if (places.hostsByStep.size === 0) addPlayPlaces(places, source, variable, offset);
   return places;
 }
 
+/** Which plays use a file, and how. A template outside a role is found only through the tasks that name it. */
+export function findUse(project: Project, path: string): FileUse | undefined {
+  const target = project.files.realPath(path);
+  // The usual case is a file in a role that some play uses, which needs no walk of the project.
+  const inRoles = listScopes(project).filter(
+    ({ use }) => use !== undefined && target.startsWith(use.role.path + sep),
+  );
+  // If roles are nested, the innermost has the file.
+  const [role] = inRoles.map(({ use }) => use?.role.path ?? '').sort((a, b) => b.length - a.length);
+  if (role !== undefined && liesIn({ files: project.files, root: role }, target, ...foldersOfRole))
+    return { users: [...new Set(inRoles.map(({ play }) => play))], kind: 'content', role };
+  const search = (): ReturnType<typeof openFileUses> => openFileUses(project, []);
+  return (
+    findDirectUse(project, target) ?? project.files.all.keep(project, 'file uses', search)(target)
+  );
+}
+
+/** The result while it is being collected. */
 interface Collected extends Places {
   readonly hostsByStep: Map<Step | undefined, ResolvedHost[]>;
   reach: Completeness;
@@ -123,12 +132,13 @@ interface Collected extends Places {
 /** Adds the steps that `listSteps` gives for each of the hosts in each of the plays. */
 function addSteps(
   places: Collected,
-  among: readonly Play[],
+  askedPlays: readonly Play[],
   listSteps: StepLister,
   hosts = places.shown.hosts,
 ): void {
   const { plays, hostsByStep } = places;
-  for (const planned of among.flatMap((play) => plays.listPlanned(play)))
+  // A play is `planned` once for each place that it has in a playbook.
+  for (const planned of askedPlays.flatMap((play) => plays.listPlanned(play)))
     for (const host of hosts.filter((listed) => appliesTo(planned, listed.host.name) !== 'no'))
       for (const step of listSteps(planned.run(), host.host.name))
         if (hostsByStep.size < maxSteps || hostsByStep.has(step))
@@ -148,22 +158,33 @@ function isOfInventory(
   );
 }
 
-/** For a file of the inventory: adds the hosts that get its variables, and the steps at which they read the variable. */
-function addOwners(places: Collected, source: Source, variable: WrittenVariable | undefined): void {
+/**
+ * For a file of the inventory: adds the hosts that get its variables, and the steps at which they read the variable.
+ */
+function addInventoryPlaces(
+  places: Collected,
+  source: Source,
+  variable: WrittenVariable | undefined,
+): void {
   const { project } = places.plays;
-  const owners = listOwners(places.shown, source, variable, project);
-  if (owners.length > 0) places.hostsByStep.set(undefined, [...owners]);
-  // The file may be that of a group without hosts, which any host may join while a play runs.
-  const mayJoin = owners.length === 0 && listCreated(project).length > 0;
+  const receivers = listReceivingHosts(places.shown, source, variable, project);
+  if (receivers.length > 0) places.hostsByStep.set(undefined, [...receivers]);
+  // The file may be that of a group without hosts. Any host may join it if the project has `group_by` or `add_host`.
+  const mayJoin = receivers.length === 0 && listCreated(project).length > 0;
   if (variable && (variable.definition || mayJoin))
-    addSteps(places, project.plays, readerLister(source, variable), mayJoin ? undefined : owners);
+    addSteps(
+      places,
+      project.plays,
+      readerLister(source, variable),
+      mayJoin ? undefined : receivers,
+    );
 }
 
 /**
- * For any other file. It tries three things, and ends at the first that gives a place: the steps that read the variable,
- * the starts of the roles or plays that use the file, and the hosts with only their inventory.
+ * For a file that plays use. It tries three things, and ends at the first that gives a place: the steps that read the
+ * variable, the starts of the roles or plays that use the file, and the hosts with only their inventory.
  */
-function addUsers(
+function addPlayPlaces(
   places: Collected,
   source: Source,
   variable: WrittenVariable | undefined,
@@ -179,15 +200,17 @@ function addUsers(
     addSteps(places, outlivesPlay ? project.plays : users, readerLister(source, variable));
   if (hostsByStep.size > 0) return;
   const listStarts = startLister(use);
-  // What a task sets or loads is there only after it, so the end of the play counts too.
+  // What a task sets or loads is there only after it, so the end of the play counts too. In the `vars/` of a role, any
+  // file but `main` is taken to be loaded by a task.
   const file = classifyPath(project, source.path);
-  const isLate =
+  const isSetByTask =
     outlivesPlay ||
     (definitionKind !== undefined && file.kind === 'vars' && !/^main\b/.test(file.inner));
   addSteps(places, users, (run, host) => [
     ...listStarts(run, host),
-    ...(isLate ? [endOf(run)] : []),
+    ...(isSetByTask ? [endOf(run)] : []),
   ]);
+  // A definition, a playbook and a file in `group_vars` or `host_vars` get no fallback.
   if (places.hostsByStep.size > 0 || definitionKind !== undefined) return;
   if (use?.kind === 'playbook' || findVarsParent(project, source.path) !== undefined) return;
   // No play gets to the file, perhaps because the settings that find its role are not in the project. The hosts of the
@@ -205,7 +228,10 @@ function isLinkedAsVars(inventory: OpenInventory, { path }: Source): boolean {
   return [...inventory.varsFiles.keys()].some((link) => system.realPath(link) === target);
 }
 
-/** In a playbook, only the play at the offset counts, or those that it imports with `vars`. */
+/**
+ * The plays that use a file. In a playbook, only the play at the offset counts, or those that the entry there imports
+ * with `vars`.
+ */
 export function listPlaysAt(
   use: FileUse | undefined,
   source: Source,
@@ -228,7 +254,7 @@ function findPlaybookDir(project: Project, { path }: Source): string | undefined
 }
 
 /** The hosts that get the map of variables which has the cursor. */
-function listOwners(
+function listReceivingHosts(
   shown: ResolvedInventory,
   source: Source,
   variable: WrittenVariable | undefined,
@@ -274,12 +300,15 @@ function startLister(use: FileUse | undefined): StepLister {
   return (run, host) => listAll(run).filter((step) => getsTo(step, host) !== 'no');
 }
 
-/** Whether a span in its file starts in a definition. That of an INI file ends with the name. */
+/**
+ * Whether a span starts within the definition of a variable, in the same file. In an INI file, the span of a definition
+ * ends with the name, so a value that follows after `=` counts too.
+ */
 export function isInDefinition(
-  { start: name, definition }: Pick<WrittenVariable, 'start' | 'definition'>,
+  { start: nameStart, definition }: Pick<WrittenVariable, 'start' | 'definition'>,
   { source, start }: Span,
 ): boolean {
-  if (definition === undefined || start < Math.min(name, definition.span.start)) return false;
+  if (definition === undefined || start < Math.min(nameStart, definition.span.start)) return false;
   return (
     start <= definition.span.end || /^\s*=\s*$/.test(source.text.slice(definition.span.end, start))
   );

@@ -30,17 +30,22 @@ export interface PreferredAlias {
   readonly plugin: PluginName;
   /** The result of its templates if that is known, and otherwise what is written. A secret is marked as one. */
   readonly value: Node;
+  /** The place that sets the value. */
   readonly winner: Contribution;
   /** The first play in which the alias is taken. Undefined if the inventory alone decides that. */
   readonly play: Play | undefined;
 }
 
-/** Gives the answer about a variable at one point: in the inventory, or at the start of a play. */
+/**
+ * Gives the answer about a variable at one point: in the inventory, or at the start of a play. An answer has the value
+ * as it is `written`, the `result` of its templates, and the `winners`, which are the places that set it.
+ */
 type Reader = (variable: string) => Promise<Answer | undefined>;
 
 /**
- * The aliases that the one host of `subject` uses in place of `name`, each place once. An alias with
- * the same value is left out. Named playbooks are asked instead of the inventory.
+ * The aliases that a host uses in place of `name`, each place once. An alias with the same value is left out. `subject`
+ * has the inventory, that one host, and the playbooks that the user has named. If these have plays for the host, only
+ * the plays are asked, and not the bare inventory.
  */
 export async function findPreferredAliases(
   subject: Subject,
@@ -86,10 +91,12 @@ async function findAlias(
   // If only a run knows the plugin, nothing is known about its aliases.
   if (chosenBy !== undefined && (pluginName === undefined || holdsTemplate(pluginName)))
     return undefined;
+  // `variables` has the names of each setting of the plugin. The callbacks only pass on the name that is known already.
   const { plugin, variables } = findConnection(
     () => pluginName,
     (text) => text,
   );
+  // `stronger` has the names that the plugin prefers to `name`, the strongest last.
   for (const variable of findAliases(variables, name).stronger.toReversed()) {
     const answer = await read(variable);
     const value = valueOf(answer);
@@ -108,6 +115,7 @@ async function findAlias(
 
 /** Undefined for a variable that is missing, null or omitted, since the plugin passes over these. */
 function valueOf(answer: Answer | undefined): Node | undefined {
+  // A result with `obstacles` is not known, so the written value takes its place.
   const value = answer?.result?.obstacles.length === 0 ? answer.result.value : answer?.written;
   // A hidden result is a null that is marked as a secret.
   const isNull = value?.kind === 'null' && !isSensitive(value);

@@ -1,7 +1,9 @@
 /**
  * Finds the files of the project that the arguments of a module name, such as `setup.sh` in `script: setup.sh --force`.
- * They become inputs of its call, so that `diff` sees an edit of them. `template` and `copy` are left out, since their
- * files are rendered.
+ * They become *inputs* of the call, which are what `diff` compares between two revisions, so an edit of the script
+ * changes the task. `template` and `copy` are left out, since their files are rendered.
+ *
+ * A `step` is the task at one place of a run, and a `job` is that step on one host.
  */
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import { entriesOf } from '../../formats/yaml/look-up.js';
@@ -29,8 +31,8 @@ export const sourceKey =
 
 /**
  * What a call depends on through the files that it names: their bytes, the names of the files in a folder, and what a
- * template among them reads. `decisive(label, text)` makes an input whose text `diff` compares, and `anything` says that
- * the call may read more.
+ * template among them reads. `decisive(label, text)` makes an input whose text `diff` compares, and `anything` says
+ * that the call may read more.
  */
 export function listNamedInputs(
   job: TaskJob,
@@ -39,48 +41,53 @@ export function listNamedInputs(
   args: Call['args'],
 ): Inputs {
   const { step, access, sources } = job;
-  const hasLocalFiles =
+  // `writesFiles` is true for `template` and `copy`.
+  const mayNameLocalFiles =
     isOn(args.get('remote_src')) !== 'yes' && !namesNoFile(module) && !writesFiles(step);
-  const paths = [...(hasLocalFiles ? args : [])].flatMap(([key, value]) => {
+  const paths = [...(mayNameLocalFiles ? args : [])].flatMap(([key, value]) => {
     const isSource = sourceKey.test(key) || module === 'script';
-    return listLeaves(value).flatMap((leaf) => listPaths(job, leaf, isSource));
+    return listLeaves(value).flatMap((segments) => listPaths(job, segments, isSource));
   });
   if (module === 'stat' && paths.length > 0 && asksOnlyForExistence(step))
     return paths.map((path) => decisive(relativePath(access.root, path), 'exists'));
   const files = new Set<string>();
-  const names: Input[] = [];
+  const namesInFolders: Input[] = [];
   for (const path of new Set(paths))
     for (const file of access.files.isFile(path) ? [path] : sources.listBelow(path)) {
       files.add(file);
       // The files of a folder keep their names on the host, unless `assemble` joins them.
       if (file !== path && module !== 'assemble')
-        names.push(decisive('', relativePath(path, file)));
+        namesInFolders.push(decisive('', relativePath(path, file)));
     }
   const contents = [...files].map((path): Inputs => {
+    // `content.unknown` is set if the text of the file is not available.
     const content = sources.read(path);
     const ofBytes = [
       content.inputs,
       content.unknown ? [] : [decisive(relativePath(access.root, path), content.text)],
     ];
-    if (!mayRender(module) || (content.unknown === undefined && !isTemplated(content.text)))
-      return ofBytes;
+    if (!mayRender(module)) return ofBytes;
+    const isPlainText = content.unknown === undefined && !isTemplated(content.text);
+    if (isPlainText) return ofBytes;
+    // The result has `segments`, the pieces of the output, unless the template fails.
     const rendered = renderTemplateAt(job, scope, path);
     return [
       ...ofBytes,
       'segments' in rendered ? inputsOf(rendered.segments) : [rendered.inputs, anything],
     ];
   });
-  return [...contents, ...names, ...(isOwnAction(step, module) ? [anything] : [])];
+  return [...contents, ...namesInFolders, ...(isOwnAction(step, module) ? [anything] : [])];
 }
 
 /**
- * Whether an edit of its file cannot matter to a task with `stat`. That is so unless a file of the project has both the
- * name of its result and that of a field which follows the content, as in `result.stat.checksum`.
+ * Whether a task with `stat` cares only that its file exists. It may care about the content too if some file of the
+ * project has both the name that the task registers and a field such as `checksum`, as in `result.stat.checksum`.
  */
 function asksOnlyForExistence(step: Step): boolean {
   const { project } = step.run;
   const namesField = (text: string): boolean => /\b(?:checksum|size|mtime)\b/.test(text);
   const readers = listRegistered(step.node).flatMap(({ name }) =>
+    // The files that contain the name. `passesNone` adds no others.
     indexNames(project).list(name, passesNone),
   );
   return (
@@ -93,7 +100,10 @@ export function isOwnAction({ run }: Step, module: string): boolean {
   return listOwnPlugins(run.project).actions.has(module.replace(/^.*\./, ''));
 }
 
-/** Whether the module is known to read no file of the project, although it may have a `src`. For a firewall, that is an address, and `sysctl_file` lies on the host. */
+/**
+ * Whether the module is known to read no file of the project, although an argument may look like a source. The `src` of
+ * a firewall is an address, and `sysctl_file` lies on the host.
+ */
 export function namesNoFile(module: string): boolean {
   return /(?:^|\.)(?:file|fetch|slurp|debug|fail|assert|mount|ufw|iptables|firewalld|sysctl)$/.test(
     module,
@@ -105,18 +115,21 @@ export function mayRender(module: string): boolean {
   return !/^(?:script|shell|command)$|(?:unarchive|synchronize|assemble|patch|copy)$/.test(module);
 }
 
-/** The files that an argument names, and for a source also the folders. In a command, any word may be a path. */
+/**
+ * The files that one text in an argument names, and for a source also the folders. In a command, any word may be a
+ * path.
+ */
 function listPaths(
   { sources, access, step }: TaskJob,
-  leaf: readonly Segment[],
+  segments: readonly Segment[],
   isSource: boolean,
 ): readonly string[] {
   // Each part that is unknown or secret becomes `{{x}}`.
-  const text = nameOf(leaf, () => '{{x}}');
+  const text = nameOf(segments, () => '{{x}}');
   const words = [...new Set(text.split(/[\s"'=]+/))].filter((word) => {
     if (isAbsolute(word))
       return isWithin(access.root, word) && word.length > access.root.length + 1;
-    // A source that starts with a hole is mostly a path on the host, such as the result of a task.
+    // A source that starts with `~` or an unknown folder is mostly a path on the host, such as the result of a task.
     if (isSource) return !/^~|^\{\{x\}\}(?:\/|$)/.test(word) && /\w/.test(word);
     // Any other word must look like the name of a file, such as `scripts/setup.sh`.
     return /^[\w./-]*\w\.[a-z]\w*$/i.test(word) && (word.endsWith('.j2') || mayRunLocally(step));

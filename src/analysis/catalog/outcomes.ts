@@ -1,7 +1,13 @@
 /**
  * Lists what the *outcome* of a task depends on, which is its effect on later tasks: the values that it sets or
- * registers, or the items of its include. If these inputs are equal in two revisions, `diff` need not look at the tasks
- * that read the outcome.
+ * registers, or the items of its include. These dependencies are called *inputs*. Here they are `domain` and the
+ * condition:
+ *
+ *     - set_fact: {url: "http://{{ domain }}"}
+ *       when: is_public
+ *
+ * If the inputs are equal in two revisions, `diff` need not look at the tasks that read `url`. A `step` is the task at
+ * one place of a run.
  */
 import { maxRunners } from '../host-files/trace-writers.js';
 import { findFirstHosts } from '../plays/writes.js';
@@ -28,12 +34,15 @@ import { listInheritedValues } from './keywords.js';
  */
 export function traceOutcome(catalog: Catalog, step: Step, host: string): Inputs | undefined {
   if (!catalog.hasHost(host)) return undefined;
+  // `askShared` computes the list once for hosts that are alike, so the callback must use the step and host in `asked`.
+  // `originalOf` lets a play that repeats an earlier run share the result of that run.
   return askShared({ step: originalOf(step), host }, catalog, (asked) => {
     if (!mayReach(asked.step, asked.host)) return undefined;
     const job = catalog.openJob(asked.step as TaskStep, asked.host);
     // `undefined` asks about the task as a whole. With a map in `register`, each key names a part of the result too.
     const names = [undefined, ...entriesOf(nodeAt(step.node, 'register')).map(({ key }) => key)];
     const traceNames = (): Inputs => names.map((name) => traceShared(job, asked, name));
+    // If the evaluation exceeds its limits, the outcome may depend on `anything`.
     return job.engine.evaluate(() => [traceNames(), traceAnyItem(job)]) ?? [anything];
   });
 }
@@ -65,14 +74,14 @@ function mayLookupReadMore(plugin: string, step: Step): boolean {
   // A task *steers* if it is an include, `include_vars` or `set_fact`. If it loads the file that `first_found` picks,
   // `diff` compares the tasks or variables in that file anyway.
   if (plugin === 'first_found' && steers(step)) return false;
-  // The *words* of a lookup stand for what it may read. Here it is not known to name one fixed file.
+  // `wordsOfLookup` lists what the lookup may read. Its terms are not known here.
   const namesFixedFile = false;
   return wordsOfLookup(plugin, namesFixedFile).length > 0;
 }
 
 /**
- * For a task that one host runs for all, as with `run_once`: the hosts that may run it. The list ends one after
- * `maxRunners`, which is enough to show that there are too many.
+ * The hosts that may run a task whose outcome reaches other hosts, as with `run_once`. Empty for any other task. The
+ * list ends one after `maxRunners`, which is enough to show that there are too many.
  */
 export function listRunners(step: Step): readonly string[] {
   return listWrites(step).isShared ? findFirstHosts(step).hosts.slice(0, maxRunners + 1) : [];

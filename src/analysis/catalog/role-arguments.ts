@@ -1,7 +1,12 @@
 /**
- * Models how Ansible checks the variables of a role against its `argument_specs`. It finds the values that are plainly
- * refused, and for `diff` it lists the values that may not fit. Those that plainly fit are left out, so that the check
- * counts as the same if `port: 80` becomes `port: 81`.
+ * Models how Ansible checks the variables of a role against its `argument_specs`. With the option `port: {type: int}`:
+ *
+ *     port: 80              # plainly fits
+ *     port: http            # is plainly refused, which `findRefusedOption` reports
+ *     port: "{{ fact }}"    # may not fit
+ *
+ * For `diff`, `traceArguments` lists all values but those that plainly fit, so that the check counts as the same if
+ * `port: 80` becomes `port: 81`. A `step` is a place in a run, here the start of a role.
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import { anything, decisive, type Inputs } from '../../formats/jinja/template-files.js';
@@ -43,8 +48,8 @@ export function listOptions(step: Step): readonly Entry[] {
 }
 
 /**
- * The inputs by which `diff` compares the check of a role: the values that may not fit their options, and the parameters
- * that are no options, which Ansible refuses.
+ * The *inputs* of the check of a role, which are what `diff` compares between two revisions: the values that may not
+ * fit their options, and the parameters that are no options, which Ansible refuses. Empty outside `diff`.
  */
 export function traceArguments({ engine, scopes, step, host, openScope }: StepJob): Inputs {
   if (!engine.isCompared) return [];
@@ -60,6 +65,7 @@ export function traceArguments({ engine, scopes, step, host, openScope }: StepJo
         : optionsOf(value).every((node) => plainlyFits(node, option));
     if (fits) return [];
     const traced = engine.evaluate(() => scopes.traceValue(openScope(), key, template));
+    // The inputs are the name of the option and all that its value reads, or `anything` if that is too much work.
     return [decisive(key, key), traced ?? anything];
   };
   const unknownParameters = entriesOf(step.use?.params).filter(
@@ -77,12 +83,16 @@ function readOption(variables: Variables, name: string, template: Node): Value {
     : variables.compute(template);
 }
 
-/** The fault of the first top-level option that is required and not set, or whose value is refused. Its span is that of the value. */
+/**
+ * The fault of the first top-level option that is required and not set, or whose value is refused. Its span is that of
+ * the value.
+ */
 export function findRefusedOption(viewpoint: Viewpoint): Fault | undefined {
   const { step, host } = viewpoint;
   const variables = variablesAt(viewpoint);
   for (const { key, value: option } of listOptions(step)) {
     const written = variables.read(key);
+    // An option with `aliases` may be set under another name.
     if (written.kind !== 'known' || nodeAt(option, 'aliases')) continue;
 
     // A known value without a node means that the variable is not set.
@@ -106,6 +116,7 @@ export function findRefusedOption(viewpoint: Viewpoint): Fault | undefined {
  */
 function findFlaw(value: Node, option: Node): string | undefined {
   const type = typeOf(option);
+  // The text of a number or string. Undefined for any other value, and for `True`, `False` and the empty string.
   const spell = (node: Node): string | undefined =>
     node.kind === 'int' || (node.kind === 'string' && !/^(?:True|False|)$/.test(node.value))
       ? String(node.value)
@@ -113,6 +124,7 @@ function findFlaw(value: Node, option: Node): string | undefined {
   const isList = type === 'list' && value.kind === 'list';
   if (!isList && type !== 'str' && type !== 'int') return undefined;
   const texts = (isList ? value.items : [value]).flatMap((node) => spell(node) ?? []);
+  // Only a character that no number has counts: `1e3` and `1_000` pass, and `80/tcp` does not.
   if (type === 'int' && texts.some((text) => !/^[\s\p{Nd}_.+eE-]+$/u.test(text)))
     return 'is no number, as demanded';
   const choices = nodeAt(option, 'choices');
@@ -126,10 +138,7 @@ function findFlaw(value: Node, option: Node): string | undefined {
   return texts.every(isAllowed) ? undefined : 'is not among the choices given';
 }
 
-/**
- * A value that is unknown for one of these causes is set, and Ansible can evaluate it. An undefined name is not among
- * them.
- */
+/** If a value is unknown for one of these causes, it is still set, and Ansible can evaluate it in a run. */
 const causesOfSetValues = new Set<Cause>([
   'fact',
   'run-time',
@@ -182,12 +191,12 @@ function plainlyFits(value: Node | undefined, option: Node, isItem = false): boo
   const isChoice = (choice: Node): boolean =>
     keyOfValue(choice) === keyOfValue(value) && (type !== 'str' || choice.kind === 'string');
   if (choices !== undefined && !itemsOf(choices).some(isChoice)) return false;
-  const inner = nodeAt(option, 'options');
+  const suboptions = nodeAt(option, 'options');
   return (
-    inner === undefined ||
+    suboptions === undefined ||
     (value.kind === 'map' &&
-      value.entries.every(({ key }) => nodeAt(inner, key)) &&
-      entriesOf(inner).every((suboption) =>
+      value.entries.every(({ key }) => nodeAt(suboptions, key)) &&
+      entriesOf(suboptions).every((suboption) =>
         plainlyFits(nodeAt(value, suboption.key), suboption.value),
       ))
   );

@@ -5,8 +5,11 @@
  *     port                 the variable `port`; `*` is any variable, and `db_*` any with that start
  *     file /repo/motd.j2   that file
  *     folder certs         the files below a folder of that name
- *     near keys/*.pub      a file with a computed name (`computed-files.ts`)
+ *     near keys/*.pub      a file with a computed name, on the search path of the task (`computed-files.ts`)
  *     group web            the hosts of a group (`host-words.ts`)
+ *
+ * So `{{ lookup('file', 'motd.txt') ~ port }}` has, among others, the words `port` and `file /repo/motd.txt`. The entry
+ * point is `wordsIn`.
  */
 import { spellName, type JinjaNode } from '../../formats/jinja/template-files.js';
 import { basename } from 'node:path';
@@ -68,6 +71,7 @@ export function wordOfPath(path: string): string {
   return `file ${path}`;
 }
 
+/** The paths in the words of the form `file PATH`. */
 function listPaths(words: Words): readonly string[] {
   const prefix = wordOfPath('');
   return words.flatMap((word) => (word.startsWith(prefix) ? word.slice(prefix.length) : []));
@@ -80,22 +84,28 @@ export const unreadCode: Words = [anyVariable, nearFile];
 export const unknownTemplate: Words = [...unreadCode, ofOtherHost(anyVariable), anyGroup];
 
 interface WordReader {
-  /** Of the templates in a value, and of the files that it names. With `isCode`, its strings need no delimiters. */
+  /**
+   * The words of the templates in a value, and of the files that it names. With `isCode`, its strings are Jinja without
+   * `{{ }}`, as conditions are.
+   */
   readonly ofValue: (node: Node, isCode?: boolean) => Words;
-  /** Of a template file, with those that it includes. */
+  /** The words of a template file, and of the files that it includes. */
   readonly ofTemplate: (path: string, isCode?: boolean) => Words;
   /** The files that a template may include, import or extend, directly or not. */
   readonly listIncluded: (path: string) => readonly string[];
 }
 
+/** The functions that list words in a project. They cache their results. */
 export const wordsIn = oncePerObject((project: Project): WordReader => {
   const { files } = project;
-  const listNamed = createFileSearch(project);
+  const findFilesNamedIn = createFileSearch(project);
   const templates = new Map<string, Words>();
   const ofTemplate: WordReader['ofTemplate'] = (path, isCode = false) =>
-    memo(templates, `${isCode} ${path}`, () => readTemplate(project, listNamed, path, isCode));
-  /** A named file counts with its own words only if it may be a template. */
-  const ofNamed = (path: string): Words =>
+    memo(templates, `${isCode} ${path}`, () =>
+      readTemplate(project, findFilesNamedIn, path, isCode),
+    );
+  /** The words for a file that a text names: its path, and if it may be a template, also what it reads. */
+  const ofNamedFile = (path: string): Words =>
     !liesIn(project, path, 'templates', 'files', 'plugins', 'other') ||
     !files.readIf(path, isTemplated)
       ? [wordOfPath(files.realPath(path))]
@@ -103,12 +113,15 @@ export const wordsIn = oncePerObject((project: Project): WordReader => {
   /** The words of one string in the YAML file `from`. */
   const ofText = (text: string, isCode: boolean, from: string): Words => {
     const code = isCode ? text : codeIn(text);
-    const isFound = (name: string): boolean => listNamed(basename(name), from).length > 0;
-    const paths = text.includes('.') ? listNamed(text, from) : [];
+    // Whether the project has a file of this name.
+    const isFound = (name: string): boolean => findFilesNamedIn(basename(name), from).length > 0;
+    const paths = text.includes('.') ? findFilesNamedIn(text, from) : [];
     return [
       ...(code === '' ? [] : wordsOfCode(code, text, formOf(text, isCode), isFound)),
       // `lookup('template', …)` renders a file wherever it lies.
-      ...paths.flatMap((path) => (code.includes('template') ? ofTemplate(path) : ofNamed(path))),
+      ...paths.flatMap((path) =>
+        code.includes('template') ? ofTemplate(path) : ofNamedFile(path),
+      ),
       ...wordsOfComputedNames(text),
       ...wordsOfFolders(text),
     ];
@@ -117,10 +130,11 @@ export const wordsIn = oncePerObject((project: Project): WordReader => {
   const reader = (isCode: boolean): ((node: Node) => Words) =>
     oncePerObject((node: Node) => {
       const texts = stringsIn([node], true);
+      // `withSharedHosts` adds the variables of other hosts if an included file may read them through a local name.
       const words = texts.flatMap((text) =>
         withSharedHosts(ofText(text, isCode, node.source.path)),
       );
-      // With this name in `vars` or as `loop_var`, `hostvars[inventory_hostname]` may be any host.
+      // If `inventory_hostname` is a key of `vars` or the `loop_var`, `hostvars[inventory_hostname]` may be any host.
       const setsHost = !isCode && node.kind === 'map' && texts.includes('inventory_hostname');
       return [...new Set(setsHost ? [...words, ...anyOfOtherHosts] : words)];
     });
@@ -136,7 +150,7 @@ export const wordsIn = oncePerObject((project: Project): WordReader => {
 /** The words of a template file and of those that it names. */
 function readTemplate(
   { files }: Project,
-  listNamed: FileSearch,
+  findFilesNamedIn: FileSearch,
   start: string,
   isCode: boolean,
 ): Words {
@@ -153,10 +167,11 @@ function readTemplate(
     // A first line with `#jinja2:` may set other delimiters.
     const code = isCode || text.startsWith('#jinja2:') ? text : codeIn(text);
     const isFound = (name: string): boolean =>
-      !files.isInstalled(path) && listNamed(basename(name), path).length > 0;
+      !files.isInstalled(path) && findFilesNamedIn(basename(name), path).length > 0;
     for (const word of wordsOfCode(code, text, isCode ? undefined : 'file', isFound))
       words.add(word);
-    if (readsFiles.test(code)) for (const included of listNamed(code, path)) paths.add(included);
+    if (readsFiles.test(code))
+      for (const included of findFilesNamedIn(code, path)) paths.add(included);
   }
   return withSharedHosts([...words]);
 }
@@ -175,9 +190,9 @@ function createFileSearch({ files, root }: Project): FileSearch {
   );
   const byRole = oncePerObject((paths: readonly string[]) => groupedBy(paths, roleOf));
   return (text, from) =>
-    // The words that may name a file, such as `app@.service` in `units/app@.service`.
-    [...new Set(text.match(/[\w.@+-]+/g))].flatMap((word) => {
-      const namesakes = (word.includes('.') ? byName().get(word) : undefined) ?? [];
+    // The parts of the text that may name a file, such as `app@.service` in `units/app@.service`.
+    [...new Set(text.match(/[\w.@+-]+/g))].flatMap((name) => {
+      const namesakes = (name.includes('.') ? byName().get(name) : undefined) ?? [];
       const inSameRole =
         namesakes.length < 2 || roleOf(from) === '' || leavesRole.test(text)
           ? undefined
@@ -198,13 +213,16 @@ function codeIn(text: string): string {
     .join('\n');
 }
 
-/** How a string in YAML is parsed. Undefined for a condition that has `hostvars` beside a template, since both are code. */
+/**
+ * How a string in YAML is parsed: as a `value` with `{{ }}`, or as a bare `expression`. Undefined for a condition that
+ * has `{{ }}` and also `hostvars` outside them, since neither form would show all that it reads.
+ */
 function formOf(text: string, isCode: boolean): TemplateForm | undefined {
   if (!isCode) return 'value';
   if (!isTemplated(text)) return 'expression';
-  return codeIn(text).split('hostvars').length === text.split('hostvars').length
-    ? 'value'
-    : undefined;
+  const hasHostvarsOnlyInTags =
+    codeIn(text).split('hostvars').length === text.split('hostvars').length;
+  return hasHostvarsOnlyInTags ? 'value' : undefined;
 }
 
 /** A path that may lead to another role, such as `../common/a.j2` or `roles/db/a.j2`, but not `../vars/a.yml`. */
@@ -217,15 +235,16 @@ const endsWithTemplate = /^(?:[^\s{]|\{\{[^{}]*\}\})*\/[\w.-]+\.j2$/;
 const computedName =
   /(?:^|\s)[\w.-]*\{\{[^{}]*\}\}[\w./-]*\.[a-z]|role_path|playbook_dir|inventory_dir/;
 
+/** The words for the paths in a text that are computed, or that may lead to another role. */
 function wordsOfComputedNames(text: string): Words {
-  const list = (distance: Distance, sign: RegExp): Words =>
-    (sign.test(text) ? splitPaths(text) : []).flatMap((path) =>
-      sign.test(path) ? wordOfComputed(distance, path) : [],
+  const listMatching = (distance: Distance, pattern: RegExp): Words =>
+    (pattern.test(text) ? splitPaths(text) : []).flatMap((path) =>
+      pattern.test(path) ? wordOfComputed(distance, path) : [],
     );
   // A `near` file is on the search path of the task, and a `far` one may be in any role.
-  const far = list('far', leavesRole);
+  const far = listMatching('far', leavesRole);
   return [
-    ...list('near', computedName),
+    ...listMatching('near', computedName),
     ...(far.length > 0 && endsWithTemplate.test(text) ? [] : far),
   ];
 }
@@ -245,9 +264,9 @@ function hasInclude(text: string): boolean {
 }
 
 /**
- * The words of a text. `code` is its Jinja, in which each name may be a variable, so that needs no parser. The syntax
- * tree is asked only for what is not spelled out. `isFound` says whether the caller adds the words of a file that the
- * code names.
+ * The words of the Jinja in a text. `code` is that Jinja, without the text around it. Each name in it counts as a
+ * variable, which needs no parser. The whole `text` is parsed only if it may read something that it does not spell out.
+ * `isFound` says whether a name leads to a file of the project, whose words the caller then adds.
  */
 function wordsOfCode(
   code: string,
@@ -278,7 +297,10 @@ function wordsOfCode(
   ];
 }
 
-/** Matches a call of a lookup, and the variable `vars`, but not `vars/main.yml`. Only the syntax tree shows what these read. */
+/**
+ * Matches a call of a lookup, and the variable `vars`, but not `vars/main.yml`. Only the syntax tree shows what these
+ * read.
+ */
 const readsIndirectly = /\b(?:lookup|query|q)\s*\(|(?<![\w.'"/])vars\b(?![/'"])/;
 
 /** The words of an expression that calls a lookup. `isFixed` says whether a term names one file of the project. */

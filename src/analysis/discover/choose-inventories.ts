@@ -1,4 +1,11 @@
-/** Turns files, folders and a list of changed files into the inventories that a command works on. */
+/**
+ * Chooses the inventories that a command works on. The operands, which are files and folders, give the candidates. With
+ * a list of changed files, only those that the change affects remain: a change in `inventories/prod/group_vars/all.yml`
+ * keeps `inventories/prod`, and drops `inventories/test`.
+ *
+ * A `Member` is one of these inventories: a typed one, or an *environment*, which is a list of sources that Ansible
+ * merges.
+ */
 import type { Analysis } from '../analysis.js';
 import type { Files } from '../../ansible/files/files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -18,7 +25,7 @@ export interface Inventories {
   readonly paths: readonly string[];
   /** The absolute paths of the typed inventories among `allMembers`. */
   readonly allPaths: readonly string[];
-  /** Why each member is affected; undefined unless the choice is limited to a change. */
+  /** The changed files that affect each member; undefined unless the choice is limited to a change. */
   readonly causes: ReadonlyMap<Member, readonly AffectingFile[]> | undefined;
   /** Computes what `causes` would be if every playbook, role and template counted, as with `Choice.readsPlays`. */
   readonly findCausesWithPlays: () => ReadonlyMap<Member, readonly AffectingFile[]>;
@@ -40,9 +47,9 @@ export interface Choice extends Operands {
 
 export function chooseInventories(analysis: Analysis, choice: Choice): Inventories {
   const { files } = analysis;
-  const { value: repeated, diagnostics: errors } = expandOperands(analysis, choice);
+  const { value: candidates, diagnostics: errors } = expandOperands(analysis, choice);
   // A typed inventory can be part of several environments, and then has a member for each. The first stands for all.
-  const byName = [...groupedBy(repeated, ({ name }) => name).values()];
+  const byName = [...groupedBy(candidates, ({ name }) => name).values()];
   const allMembers = byName.map(([first]) => first);
   const causes = choice.changedPaths && findCauses(files, byName, choice);
   const members = causes ? [...causes.keys()] : allMembers;
@@ -70,9 +77,15 @@ function findCauses(
   byName: readonly (readonly [Member, ...Member[]])[],
   { changedPaths = [], playbooks = [], readsPlays }: Choice,
 ): ReadonlyMap<Member, readonly AffectingFile[]> {
-  const environmentsOf = new Map(byName.map((same) => [same[0], same.map(narrowEnvironment)]));
-  const all = [...environmentsOf.values()].flat();
-  const affected = affectedEnvironments(files, all, changedPaths, { playbooks, readsPlays });
+  // `narrowEnvironment` drops the other typed inventories of an environment, which are members themselves.
+  const environmentsOf = new Map(
+    byName.map((namesakes) => [namesakes[0], namesakes.map(narrowEnvironment)]),
+  );
+  const allEnvironments = [...environmentsOf.values()].flat();
+  const affected = affectedEnvironments(files, allEnvironments, changedPaths, {
+    playbooks,
+    readsPlays,
+  });
   return new Map(
     [...environmentsOf].flatMap(([member, environments]) => {
       const causes = environments.flatMap((environment) => affected.get(environment) ?? []);

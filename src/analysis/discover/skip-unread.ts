@@ -1,13 +1,20 @@
 /**
- * Decides whether a command on several environments may skip one that cannot be read without a vault password or
- * `--run-sources`. It may skip it if the project has a typed inventory, or if another environment that `-i` or an
- * `ansible.cfg` names can be read. So a command never passes without having read any inventory.
+ * Decides whether a command on several inventories may skip one that cannot be read without a vault password or
+ * `--run-sources`. For example, `lint` may skip an encrypted `inventories/prod` if it can read `inventories/test`, and
+ * an `ansible.cfg` names the latter.
+ *
+ * Skipping needs a typed inventory in the project, or another inventory that can be read and that is *named*, by `-i`
+ * or an `ansible.cfg`. So a command never passes without having read any inventory. A `Member` is one of the
+ * inventories that the command works on.
  */
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { isNamed, type Member } from './member.js';
 
-/** The reason to print for skipping an environment. Undefined if it is required, was read whole, or has other errors too. */
+/**
+ * The reason to print for skipping an inventory. Undefined if the command line or the settings in use require it, if it
+ * was read whole, or if it has other errors too.
+ */
 export function findSkipReason(
   { isRequired }: Member,
   diagnostics: readonly Diagnostic[],
@@ -20,34 +27,34 @@ export function findSkipReason(
   return [...new Set(errors.map(({ message }) => message))].join('; ');
 }
 
-/** True for an environment that nobody has named, and that a search has found beside a typed inventory. */
+/** True for an inventory that is not named, and that a search has found beside a typed inventory. */
 export function isAlwaysSkippable(member: Member): boolean {
   return member.isBesideTyped && !isNamed(member);
 }
 
-/** Whether one of the named environments can be read. It may call `open` even for one that no change affects. */
+/** Whether one of the named inventories can be read. It may call `open` even for one that no change affects. */
 export function canReadNamed<Item extends { readonly member: Member }>(
-  all: readonly Item[],
+  items: readonly Item[],
   open: (item: Item) => Promise<OpenInventory | undefined>,
 ): Promise<boolean> {
   return canReadAny(
-    all.filter(({ member }) => isNamed(member)),
+    items.filter(({ member }) => isNamed(member)),
     open,
   );
 }
 
 export async function canReadAny<Item>(
-  all: readonly Item[],
+  items: readonly Item[],
   open: (item: Item) => Promise<OpenInventory | undefined>,
 ): Promise<boolean> {
-  for (const item of all) {
+  for (const item of items) {
     const inventory = await open(item);
     if (inventory !== undefined && wasRead(inventory)) return true;
   }
   return false;
 }
 
-/** Whether all sources of an inventory were read, or at least one that has hosts. */
+/** Whether an inventory was loaded without an error (`isSound`), and either wholly or at least with some hosts. */
 export function wasRead(inventory: OpenInventory): boolean {
   const { isSound, unreadSources } = inventory;
   return isSound && (unreadSources.length === 0 || inventory.listHosts().length > 0);

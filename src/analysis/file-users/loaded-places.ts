@@ -32,7 +32,7 @@ import type { Namer } from './file-namers.js';
 import { listPluginsBeside, listPluginFolders } from './plugin-folders.js';
 import { hasVariablesName } from '../playbooks/all-files.js';
 
-/** A play, the hosts that have the variables of a group or host, or all hosts. */
+/** A play, the group or host (`owner`) of a file in `group_vars` or `host_vars`, or all hosts. */
 export type FileUser = Play | { readonly kind: VarsKind; readonly owner: string } | 'all';
 
 export interface FileUse {
@@ -41,7 +41,7 @@ export interface FileUse {
   readonly kind: 'playbook' | 'tasks' | 'variables' | 'settings' | 'content';
   /** The folder of the role that has it. */
   readonly role?: string | undefined;
-  /** If no play loads it: a file in use whose names may lead to it. */
+  /** Set by `file-users.ts` if no play loads the file: another file, which is in use and may name this one. */
   readonly namedIn?: string | undefined;
   /** The places that name the file, if all of them compute the name. Its users may then all pick other files. */
   readonly computedNamers?: readonly Namer[] | undefined;
@@ -50,27 +50,27 @@ export interface FileUse {
 /** The use of one file, or of a folder with all that is in it. */
 type LoadedPlace = Omit<FileUse, 'users'> & { readonly users: Set<FileUser> };
 
-/** The use of a real path. Undefined if Ansible does not load it by its place. */
+/** For whom Ansible loads the file at a real path, and as what. Undefined if it does not load the file by its place. */
 export function findDirectUse(project: Project, path: string): FileUse | undefined {
   const { files } = project;
   const { places } = listPlaces(project);
-  const around = listUsesAround(project)(path);
-  // A link or submodule stands for all that is in it.
-  const inside = files.isFolder(path)
+  const usesAround = listUsesAround(project)(path);
+  // The path is a folder if it is a link or a submodule. It then stands for all that is in it.
+  const usesInside = files.isFolder(path)
     ? [...places].flatMap(([place, uses]) => (isWithin(path, place) ? uses : []))
     : [];
-  const all = [...around, ...inside];
-  const users = [...new Set(all.flatMap((place) => [...place.users]))];
+  const loaded = [...usesAround, ...usesInside];
+  const users = [...new Set(loaded.flatMap((place) => [...place.users]))];
   const owner = findVarsOwner(project, path);
   if (owner !== undefined) return { users: [owner, ...users], kind: 'variables' };
-  const [first] = all;
+  const [first] = loaded;
   if (first === undefined) return isUnreadPlaybook(project, path) ? unreadPlaybook : undefined;
   // A file of requirements stays `settings`, even if a name such as `{{ os }}-{{ release }}.yml` happens to fit it, as
   // it fits `galaxy-requirements.yml`.
-  if (around.some(({ kind }) => kind === 'settings') && readRequired(files, path).size > 0)
+  if (usesAround.some(({ kind }) => kind === 'settings') && readRequired(files, path).size > 0)
     return { users, kind: 'settings' };
-  const isContent = inside.length > 0 || all.some(({ kind }) => kind === 'content');
-  const role = all.find((place) => place.role !== undefined)?.role;
+  const isContent = usesInside.length > 0 || loaded.some(({ kind }) => kind === 'content');
+  const role = loaded.find((place) => place.role !== undefined)?.role;
   return { users, kind: isContent ? 'content' : first.kind, role };
 }
 
@@ -85,17 +85,17 @@ const listUsesAround = oncePerObject((project: Project) => {
 });
 
 /**
- * A play may use roles whose names we cannot tell, as with `include_role: {name: "{{ app }}"}`. If `part` is a folder
- * such as `tasks`, this gives the plays that may so use the role around it.
+ * A play may use roles whose names only a run knows, as with `include_role: {name: "{{ app }}"}`. If `part` is a folder
+ * such as `roles/web/tasks`, this gives the plays that may use `roles/web` in that way.
  */
 function listUsesAsUnknownRole(project: Project, part: string): readonly LoadedPlace[] {
-  const { openRoles } = listPlaces(project);
-  const kind = openRoles.size === 0 ? undefined : findKindOfPart(basename(part));
+  const { playsByRolesFolder } = listPlaces(project);
+  const kind = playsByRolesFolder.size === 0 ? undefined : findKindOfPart(basename(part));
   if (kind === undefined) return [];
   const role = dirname(part);
   const isRole = hasRoleFiles(project.files.system, role);
   const plays = pathAndParents(dirname(role)).flatMap((parent) =>
-    (openRoles.get(parent) ?? []).flatMap(({ play, hasOnlyRoles }) => {
+    (playsByRolesFolder.get(parent) ?? []).flatMap(({ play, hasOnlyRoles }) => {
       // In a folder of roles, any subfolder may be meant, and a deeper one if it has the files of a role. In any other
       // folder, only a direct subfolder with such files may be.
       const isDirectlyInside = parent === dirname(role);
@@ -134,7 +134,7 @@ export function listLoadedPaths(project: Project): readonly string[] {
 
 const unreadPlaybook: FileUse = { users: ['all'], kind: 'playbook' };
 
-/** Whether a file is a playbook that could not be read, or whose imports all lead nowhere. */
+/** Whether a file is a playbook that could not be read, or whose imports all lead nowhere. `gaps` records both. */
 function isUnreadPlaybook({ gaps, files }: Project, path: string): boolean {
   return gaps.some(({ span: { source } }) => files.realPath(source.path) === path);
 }
@@ -164,13 +164,16 @@ function findKindOfPart(name: string): FileUse['kind'] | undefined {
 }
 
 /**
- * Collects all that the plays load. `places` maps real paths to their uses. `openRoles` maps a folder of roles to the
- * plays that may use any role in it, because they have a *gap* (something that could not be read) that may hide roles.
+ * Collects all that the plays load. `places` maps real paths to their uses. `playsByRolesFolder` has the plays that may
+ * use any role in a folder, because one of their `gaps` may hide roles. A gap is a role or file that could not be read.
  */
 const listPlaces = oncePerObject((project: Project) => {
   const { files } = project;
   const places = new Map<string, LoadedPlace[]>();
-  const openRoles = new Map<string, { readonly play: Play; readonly hasOnlyRoles: boolean }[]>();
+  const playsByRolesFolder = new Map<
+    string,
+    { readonly play: Play; readonly hasOnlyRoles: boolean }[]
+  >();
   const add: Add = (path, kind, users, role) => {
     const uses = memo(places, files.realPath(path), () => []);
     const place = uses.find((use) => use.kind === kind) ?? { users: new Set(), kind, role };
@@ -181,6 +184,7 @@ const listPlaces = oncePerObject((project: Project) => {
   for (const { path, plays } of project.playbooks) add(path, 'playbook', plays);
   for (const play of project.plays) {
     for (const path of listPlaybookFiles(play)) add(path, 'playbook', [play]);
+    // There is one scope for the play's own tasks, and one for each `use` of a role.
     const { scopes, gaps } = contentsOf(project, play);
     for (const path of scopes.flatMap(({ taskFiles }) => taskFiles)) add(path, 'tasks', [play]);
     const roles = [
@@ -190,12 +194,13 @@ const listPlaces = oncePerObject((project: Project) => {
     for (const role of roles) memo(playsOfRoles, role, () => new Set()).add(play);
     if (gaps.some(hidesRoles))
       for (const [parent, hasOnlyRoles] of listRoleParents(project, play.folder))
-        memo(openRoles, files.realPath(parent), () => []).push({ play, hasOnlyRoles });
+        memo(playsByRolesFolder, files.realPath(parent), () => []).push({ play, hasOnlyRoles });
     // A missing role would be used if it appeared on the search path.
     for (const { name } of gaps.filter(({ kind }) => kind === 'missing-role'))
       for (const parent of listRoleFolders(files.system, play.folder))
         add(join(parent, name), 'content', [play], join(parent, name));
   }
+  // Each folder of a role, such as `tasks` or `templates`, counts for all plays that use the role.
   for (const [role, plays] of playsOfRoles)
     for (const name of files.listNames(role)) {
       const kind = findKindOfPart(name);
@@ -203,15 +208,16 @@ const listPlaces = oncePerObject((project: Project) => {
       const users = pluginFolder.test(name) ? withPlaysOfSameRun(project, plays) : plays;
       if (kind !== undefined) add(join(role, name), kind, users, role);
     }
+  // The files of `vars_files` and `include_vars`.
   for (const { paths, plays } of listNamedFiles(project))
     for (const path of paths) add(path, 'variables', plays);
-  addSurroundings(project, add);
-  return { places, openRoles };
+  addSettingsAndPlugins(project, add);
+  return { places, playsByRolesFolder };
 });
 
 /**
- * The machine that deploys may find a missing role in any folder of that name. Returns these folders, and the roles
- * that they use.
+ * The folders of the project that have the name of a role which the play misses, and the roles that these use in turn.
+ * The machine that deploys may have another search path, and find the role there.
  */
 function followNamesakes(project: Project, play: Play): ReadonlySet<string> {
   const toUses = (gap: Gap): readonly RoleUse[] =>
@@ -223,8 +229,10 @@ function followNamesakes(project: Project, play: Play): ReadonlySet<string> {
     }));
   const paths = new Set<string>();
   const uses = contentsOf(project, play).gaps.flatMap(toUses);
+  // The loop also visits the uses that it appends.
   for (const use of uses) {
     if (!addIfNew(paths, use.role.path)) continue;
+    // The roles that this role depends on or includes, and those of them that are missing.
     const links = linksOf(project, play, use);
     pushAll(uses, [...listLinkedRoles(links), ...links.gaps.flatMap(toUses)]);
   }
@@ -239,7 +247,7 @@ type Add = (
 ) => void;
 
 /** The settings and plugins with which Ansible runs. */
-function addSurroundings(project: Project, add: Add): void {
+function addSettingsAndPlugins(project: Project, add: Add): void {
   for (const folder of listPlayFolders(project)) {
     const plays = withPlaysOfSameRun(
       project,
@@ -260,23 +268,23 @@ function addSurroundings(project: Project, add: Add): void {
   }
 }
 
-/** Whether one of the roles of a play that we cannot tell may have this name. */
+/** Whether a play may use a role of this name, behind something that could not be read. */
 function mayUseRole(project: Project, play: Play, role: string): boolean {
   return contentsOf(project, play)
     .gaps.filter(hidesRoles)
     .some(({ kind, name }) => {
       // Any role may lie behind an encrypted file or a limit, while a templated name has to fit.
       if (kind !== 'templated') return true;
-      // Only the part after the last slash is compared. A dot in it may end the name of a collection, or belong to the
-      // name of the role, so both readings are tried.
-      const last = toPattern(name).join(wildcard).replace(/^.*\//s, '');
-      return [last, last.replace(/^.*\./s, '')].some((pattern) =>
+      // Each template in the name becomes a wildcard, and only the part after the last slash is compared. A dot in that
+      // part may end the name of a collection, or belong to the name of the role, so both readings are tried.
+      const lastPart = toPattern(name).join(wildcard).replace(/^.*\//s, '');
+      return [lastPart, lastPart.replace(/^.*\./s, '')].some((pattern) =>
         fitsPattern(pattern.split(wildcard), role),
       );
     });
 }
 
-/** Whether further roles may lie behind a gap. */
+/** Whether something that could not be read may lead to further roles. */
 function hidesRoles({ kind, isRole }: Gap): boolean {
   return kind === 'limit' || kind === 'encrypted' || (kind === 'templated' && isRole === true);
 }

@@ -1,6 +1,12 @@
 /**
- * Finds the values that a variable may have at a place in a project, as they are written: the loop or `vars` around that
- * place, or else all its definitions. It needs no hosts and no plays, so every definition counts, whichever would win.
+ * Finds the values that a variable may have at a place in a project, as they are written. This shows which groups an
+ * expression such as `groups[tier]` may name:
+ *
+ *     - debug: {msg: "{{ groups[tier] }}"}
+ *       vars: {tier: web}
+ *
+ * A loop or `vars` around the place decides. Without one, all definitions of the variable count, whichever would win,
+ * since the search uses no hosts and no plays.
  */
 import { oncePerKey } from '../../base/data/memo.js';
 import { textAt, type Span } from '../../base/source/source.js';
@@ -23,14 +29,16 @@ import { findItemName } from '../playbooks/tasks.js';
 export type ValueFinder = (variable: string, place: Span) => readonly (Node | undefined)[];
 
 export function openValueFinder(project: Project, inventory: OpenInventory): ValueFinder {
-  const typed = inventory.loaded ? listTypedMaps(inventory.loaded.inventory) : [];
-  const ordinary = listOrdinaryFiles(inventory);
+  const typedMaps = inventory.loaded ? listTypedMaps(inventory.loaded.inventory) : [];
+  const inventoryFiles = listOrdinaryFiles(inventory);
   // Other inventories do not count, and neither does the kind `file`: a map of variables that nothing is known to load.
   const isUsable = ({ kind, span }: Definition): boolean =>
-    kind === 'inventory' ? ordinary.includes(span.source) : kind !== 'file';
+    kind === 'inventory' ? inventoryFiles.includes(span.source) : kind !== 'file';
   const listWritten = oncePerKey((variable) => [
-    ...typed.flatMap((map) => nodeAt(map, variable) ?? []).map((value) => ({ span: value, value })),
-    ...findDefinitions(project, variable, ordinary)
+    ...typedMaps
+      .flatMap((map) => nodeAt(map, variable) ?? [])
+      .map((value) => ({ span: value, value })),
+    ...findDefinitions(project, variable, inventoryFiles)
       .definitions.filter(isUsable)
       .map((definition) => ({ span: definition.span, value: readValue(project, definition) })),
   ]);
@@ -40,12 +48,14 @@ export function openValueFinder(project: Project, inventory: OpenInventory): Val
     if (around !== undefined) return [around];
     const loops = variable === 'item' ? listOuterLoops(project, place) : [];
     if (loops.length > 0) return loops;
-    // Many roles use names such as `service`, so a role that sets one does not get it from another role.
-    const all = listWritten(variable);
+    // Many roles use names such as `service`, so if this role sets the name, the values in other roles do not count.
+    const written = listWritten(variable);
     const role = roleOf(place);
-    const isSetInRole = role !== undefined && all.some(({ span }) => roleOf(span) === role);
-    const near = isSetInRole ? all.filter(({ span }) => (roleOf(span) ?? role) === role) : all;
-    return near.length === 0 ? [undefined] : near.map(({ value }) => value);
+    const isSetInRole = role !== undefined && written.some(({ span }) => roleOf(span) === role);
+    const relevant = isSetInRole
+      ? written.filter(({ span }) => (roleOf(span) ?? role) === role)
+      : written;
+    return relevant.length === 0 ? [undefined] : relevant.map(({ value }) => value);
   };
 }
 
@@ -59,12 +69,13 @@ export function isLoopKey(key: string | number): boolean {
   return /^(?:loop|with_\w+(?:\.\w+)*)$/.test(String(key));
 }
 
-/** The loop or the `vars` of the task, block or play that has the place. */
+/** The innermost loop or `vars` that sets the variable, among the task, blocks and play around the place. */
 function findAround(project: Project, variable: string, place: Span): Node | undefined {
   const { root } = isTemplateFile(project, place.source.path)
     ? {}
     : project.files.parseIf(place.source.path);
   if (root?.kind !== 'list') return undefined;
+  // Tasks, blocks and plays are the maps that are items of a list.
   return pathAt(root, place.start)
     .flatMap(({ key, node }) => (typeof key === 'number' && node.kind === 'map' ? node : []))
     .map((task) => findLoopOf(task, variable) ?? nodeAt(task, 'vars', variable))
@@ -85,7 +96,7 @@ function findLoopOf(task: MapNode, variable: string): Node | undefined {
   return item === variable ? task.entries.find(({ key }) => isLoopKey(key))?.value : undefined;
 }
 
-/** The value of a definition. That of a loop variable is the loop, and that in an INI inventory is the text after `=`. */
+/** The value of a definition. For a loop variable it is the loop, and in an INI inventory the text after `=`. */
 function readValue(project: Project, { kind, name, span, value }: Definition): Node | undefined {
   if (kind === 'loop_var') return findAround(project, name, span);
   if (kind !== 'inventory') return value;
@@ -102,6 +113,7 @@ function readValue(project: Project, { kind, name, span, value }: Definition): N
   };
 }
 
+/** The maps of variables in a typed inventory. */
 function listTypedMaps({ vars, defaults, tags, hosts }: Inventory): readonly MapNode[] {
   const ofTags = [...tags.values()].flatMap((tag) => [tag.vars, tag.defaults]);
   const ofHosts = hosts.map(({ definition }) => definition.vars);

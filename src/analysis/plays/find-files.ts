@@ -1,10 +1,14 @@
 /**
  * Finds the files that a task such as `include_tasks`, `include_vars` or `template` names for one host, directly or
- * through `first_found`. If a template in the name cannot be evaluated, the result has all files that fit its fixed text
- * as candidates. It also has a *gap*, a note that something was not read, unless the task can name no other file.
+ * through `first_found`:
  *
- * The `reach` of an evaluated name is `known` if no template is left in it, `fitting` if only files with its fixed text
- * can be meant, and `open` if any file can.
+ *     - include_tasks: "setup-{{ os }}.yml"
+ *
+ * If the host has `os: debian`, the result is `setup-debian.yml`, with `isKnown`. If only a run knows `os`, all files
+ * that fit `setup-*.yml` are candidates. If the name may lead to a file that is not listed, the result also has a
+ * `gap`, a note that says so.
+ *
+ * Most functions take a `step`, which is the task at one place of a run, and the `variables` that the host has there.
  */
 import { dirname, join } from 'node:path';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
@@ -33,6 +37,20 @@ interface LookupResult extends Found {
   readonly terms: readonly Node[];
 }
 
+/** The files that an include, `template` or `copy` names. `written` is the name before its templates are evaluated. */
+export function findNamed(step: Step, variables: Variables, written: string): Found {
+  const search = searchAsLookup(step, variables, written);
+  if (search !== undefined) return search;
+  const { project } = step.run;
+  return joinFound(
+    resolveName(variables, written, step.node).map((name) => {
+      const located = locateAt(step, subfolderOf(step), name, step.task);
+      return { ...located, gap: noteUnlocated(project, located, { ...name, written }, step.node) };
+    }),
+  );
+}
+
+/** The playbook folder, roles and file from which Ansible searches what the task names. */
 export function placeOf({ run, play, use, parents, node }: Step): SearchStart {
   const { project } = run;
   return { project, folder: play.folder, role: use?.role, parents, file: node.source.path };
@@ -46,7 +64,10 @@ export function subfolderOf({ run, task, node }: Step): string {
   return liesIn(run.project, node.source.path, 'handlers') ? 'handlers' : 'tasks';
 }
 
-/** Looks up a name. The result is kept, so a task that runs again in the same roles is not looked up again. */
+/**
+ * Looks up an evaluated name. `keep` caches the result, so a task that runs again in the same roles needs no second
+ * search.
+ */
 function locateAt(step: Step, subfolder: string, name: ResolvedName, task?: Task): Found {
   const { run, play, node } = step;
   const key = [
@@ -63,26 +84,16 @@ function locateAt(step: Step, subfolder: string, name: ResolvedName, task?: Task
 }
 
 /** Joins the results of several possible names. The files are known only if all names lead to the same. */
-function joinFound(all: readonly Found[]): Found {
-  const paths = [...new Set(all.flatMap((result) => result.paths))];
-  const isKnown = all.every((result) => result.isKnown && result.paths.length === paths.length);
-  return { paths, isKnown, gap: all.find(({ gap }) => gap)?.gap };
+function joinFound(results: readonly Found[]): Found {
+  const paths = [...new Set(results.flatMap((result) => result.paths))];
+  const isKnown = results.every((result) => result.isKnown && result.paths.length === paths.length);
+  return { paths, isKnown, gap: results.find(({ gap }) => gap)?.gap };
 }
 
-/** `written` is the file of an include, of `template` or of `copy`. */
-export function findNamed(step: Step, variables: Variables, written: string): Found {
-  const search = searchAsLookup(step, variables, written);
-  if (search !== undefined) return search;
-  const { project } = step.run;
-  return joinFound(
-    resolveName(variables, written, step.node).map((name) => {
-      const located = locateAt(step, subfolderOf(step), name, step.task);
-      return { ...located, gap: noteUnlocated(project, located, { ...name, written }, step.node) };
-    }),
-  );
-}
-
-/** The terms and the files of a text that is one call of `first_found`. Undefined if it is not, or may find others. */
+/**
+ * The terms and the files of a text such as `{{ lookup('first_found', names) }}`. Undefined for any other text, and if
+ * the lookup may find files that cannot be listed.
+ */
 export function findSearch(
   step: Step,
   variables: Variables,
@@ -107,8 +118,8 @@ function subfolderOfSearch(step: Step): string {
 }
 
 /**
- * Undefined unless the text is one call of `first_found`. Older versions search `files` there whatever the action is, so
- * both folders count.
+ * The terms and the files of a text that is one call of `first_found`; undefined for any other text. In such a call,
+ * older versions of Ansible search `files/` whatever the action is, so that folder counts too.
  */
 function searchAsLookup(step: Step, variables: Variables, text: string): LookupResult | undefined {
   const terms = readLookup(step, variables, text);
@@ -139,6 +150,7 @@ function readLookup(
   text: string,
 ): readonly Node[] | undefined {
   const call = text.includes('{{') ? textOf(follow(variables, templateAt(node, text))) : undefined;
+  // The arguments after the name of the lookup, without options such as `errors='ignore'`.
   const code = lookupCall.exec(call ?? '')?.[1]?.replace(/,\s*(?:errors|skip)\s*=[^,]*/g, '');
   if (code === undefined) return undefined;
   // A single variable holds all terms. Anything else is the list of the terms.
@@ -163,7 +175,8 @@ export function follow(variables: Variables, node: Node, depth = 0): Node {
 }
 
 /**
- * The names that `first_found` tries, in its order. A term is a name, a list of names, or a map with `files` and `paths`.
+ * The names that `first_found` tries, in its order. A term is a name, a list of names, or a map with `files` and
+ * `paths`.
  */
 function listNames(variables: Variables, terms: readonly Node[]): readonly string[] {
   const listTexts = (node: Node | undefined): readonly string[] =>
@@ -179,7 +192,7 @@ function listNames(variables: Variables, terms: readonly Node[]): readonly strin
   });
 }
 
-/** Collects the files that may be the first to exist. It stops at the first known name that has a file. */
+/** Collects the files that `first_found` may pick. It stops at the first fully evaluated name that has a file. */
 function searchTerms(
   step: Step,
   variables: Variables,
@@ -196,7 +209,8 @@ function searchTerms(
     const located = locateAt(step, subfolder, name);
     const files = located.paths.filter(project.files.isFile);
     for (const path of files) paths.add(path);
-    // The result stays known if a name certainly has no file, or is known and has one.
+    // `reach` is `known` if no template is left in the name, `fitting` if only files with its fixed text can be meant,
+    // and `open` if any file can. The result stays known if the name certainly has no file, or is `known` and has one.
     isKnown &&= files.length === 0 ? name.reach !== 'open' : name.reach === 'known';
     isKnown &&= paths.size <= 1;
     // The name may lead to files that were not listed: anywhere, outside the project, or beyond a limit.

@@ -1,7 +1,10 @@
 /**
  * Gives a host the variables that it has in a play before the play adds its own: those of the inventory, those of the
  * `group_vars` and `host_vars` beside the playbook, and those of the groups that it has joined through `group_by` or
- * `add_host`. The results are cached for each folder and set of joined groups.
+ * `add_host`. After `group_by: {key: debian}`, a play in `deploy/` also gives it `deploy/group_vars/debian.yml`.
+ *
+ * A *view* is the inventory as such a play sees it, and a *layer* is one map of variables in it. Views are cached for
+ * each folder of playbooks and set of joined groups.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, once, oncePerObject } from '../../base/data/memo.js';
@@ -38,8 +41,8 @@ export interface FolderViews {
   /** The groups of the inventory, and those with variables files. No others can change a value. */
   listEffective(folder: PlaybookFolder): ReadonlySet<string>;
   /**
-   * Returns a test whether a host may get a variable by joining a group that passes `mayJoin`, or from its parents other
-   * than `all`. Any host gives the same answer. Without a host, the test is always true.
+   * Returns a test whether a host may get a variable by joining a group that passes `mayJoin`, or from its parents
+   * other than `all`. Any host gives the same answer. Without a host, the test is always true.
    */
   indexJoinable(folder: PlaybookFolder, host: string | undefined, mayJoin: NameTest): NameTest;
   /** Decrypts the `group_vars` and `host_vars` that were met so far. True if there were new ones to try. */
@@ -62,23 +65,26 @@ const byName = oncePerObject(({ hosts }: ResolvedInventory) =>
 
 export const unknownHost: SeenHost = { variables: { get: () => undefined }, listLayers: () => [] };
 
-/** `resolved` has the hosts that will be asked about. The files of the others are read only if a run needs them. */
+/**
+ * `resolved` has the hosts that will be asked about. The variables files of other hosts are read only if a run needs
+ * them.
+ */
 export function openFolderViews(
   inventory: OpenInventory,
   resolved: ResolvedInventory,
 ): FolderViews {
   // The views that have met a file which cannot be read, for `decrypt` to try again.
   const withUnread: (readonly [ResolvedInventory, PlayRequest & { playbookDir: string }])[] = [];
-  const viewAll = (
+  const computeView = (
     folder: PlaybookFolder,
     selected: ResolvedInventory,
     request: PlayRequest,
   ): Outcome<ResolvedInventory> => {
-    const folders = { ...request, playbookDir: request.playbookDir ?? folder.path };
-    const outcome = viewAsPlay(inventory, selected, folders);
+    const fullRequest = { ...request, playbookDir: request.playbookDir ?? folder.path };
+    const outcome = viewAsPlay(inventory, selected, fullRequest);
     // A diagnostic beyond the warnings of the inventory is about a variables file that cannot be read.
     if (outcome.diagnostics.length > inventory.warnings.length)
-      withUnread.push([selected, { ...folders, playLayers: () => undefined }]);
+      withUnread.push([selected, { ...fullRequest, playLayers: () => undefined }]);
     return outcome;
   };
   const listEffective = oncePerObject((folder: PlaybookFolder) =>
@@ -89,9 +95,10 @@ export function openFolderViews(
   const selectImplicit = once(
     () => inventory.select({ ...everything, hosts: ['localhost'] }).value,
   );
+  // For each key, which `see` makes, a function that gives the hosts of that view.
   const views = new Map<string, (host: string) => SeenHost>();
 
-  const folders: FolderViews = {
+  const folderViews: FolderViews = {
     listEffective,
 
     indexJoinable(folder, host, mayJoin) {
@@ -99,39 +106,41 @@ export function openFolderViews(
       const groups = [...listEffective(folder)].filter(
         (group) => group !== 'all' && mayJoin(group),
       );
-      return indexGroupNames(inventory, groups, folders.see(folder, host, { groups, links: [] }));
+      const memberOfAll = folderViews.see(folder, host, { groups, links: [] });
+      return createVariableTest(inventory, groups, memberOfAll);
     },
-    view: (folder, hosts, request) => viewAll(folder, selectListed(resolved, hosts), request),
+    view: (folder, hosts, request) => computeView(folder, selectListed(resolved, hosts), request),
     see(folder, host, joined) {
       const { links } = joined;
       const effective = keepEffective(joined, () => listEffective(folder));
-      // A host is viewed together with those that were asked about, with all hosts, or alone if it is the implicit one.
+      // A host is viewed together with others: with those of `resolved` if it is among them, and else with all hosts.
+      // The `localhost` that Ansible makes up is viewed alone.
       const isAsked = byName(resolved).has(host);
       const isImplicit = host === inventory.implicitHost;
       const key = JSON.stringify([folder.path, effective, links, isAsked, isImplicit]);
       const view = (selected: ResolvedInventory): ((name: string) => SeenHost) =>
         indexHosts(
-          viewAll(folder, selected, { addedGroups: () => effective, addedLinks: links }).value,
+          computeView(folder, selected, { addedGroups: () => effective, addedLinks: links }).value,
         );
       const selectOthers = isImplicit ? selectImplicit : selectAll;
-      const all = isAsked ? resolved : selectOthers();
-      return memo(views, key, () => openViews(all, view, effective.length > 0))(host);
+      const viewedTogether = isAsked ? resolved : selectOthers();
+      return memo(views, key, () => openViews(viewedTogether, view, effective.length > 0))(host);
     },
     async decrypt(openKeyring) {
       const fileCount = inventory.varsFiles.size;
-      for (const [selected, folders] of withUnread.splice(0))
-        await viewAsPlayDecrypted(inventory, selected, { ...folders, openKeyring });
+      for (const [selected, request] of withUnread.splice(0))
+        await viewAsPlayDecrypted(inventory, selected, { ...request, openKeyring });
       const hasOpened = inventory.varsFiles.size > fileCount && openKeyring().isConfigured;
       if (hasOpened) views.clear();
       return hasOpened;
     },
   };
-  return folders;
+  return folderViews;
 }
 
 /**
- * Drops the joined groups that cannot change a value, so that more hosts share a view. A group that a task gives a parent
- * (`links`) stays. So does the first, since any group takes a host out of `ungrouped`.
+ * Drops the joined groups that cannot change a value, so that more hosts share a view. A group that a task gives a
+ * parent (`links`) stays. So does the first, since any group takes a host out of `ungrouped`.
  */
 function keepEffective(
   { groups, links }: Joined,
@@ -151,16 +160,16 @@ function selectListed(
   resolved: ResolvedInventory,
   hosts: readonly ResolvedHost[],
 ): ResolvedInventory {
-  const plain = hosts.map((host) => host.files?.listed ?? host);
+  const listed = hosts.map((host) => host.files?.listed ?? host);
   const isAll =
-    plain.length === resolved.hosts.length &&
-    plain.every((host, index) => host === resolved.hosts[index]);
-  return isAll ? resolved : { ...resolved, hosts: plain };
+    listed.length === resolved.hosts.length &&
+    listed.every((host, index) => host === resolved.hosts[index]);
+  return isAll ? resolved : { ...resolved, hosts: listed };
 }
 
 /**
- * Returns a function that views a host, normally by viewing all hosts at once. Of the hosts that have joined groups, the
- * first few are viewed alone, since most other hosts have joined other groups and will not use the view.
+ * Returns a function that views a host, normally by viewing all hosts at once. Of the hosts that have joined groups,
+ * the first few are viewed alone, since most other hosts have joined other groups and will not use the view.
  */
 function openViews(
   all: ResolvedInventory,
@@ -177,10 +186,10 @@ function openViews(
 
 /**
  * Returns a test whether the groups or their parents set a variable. The last argument is a host that has joined them
- * all. Its layers (maps of variables) can lack those of a typed inventory's groups that it was in anyway, so the layers
- * of all groups are searched too.
+ * all. In a typed inventory, that host can lack the layer of a group that it was in anyway, so the layers of all groups
+ * are searched too.
  */
-function indexGroupNames(
+function createVariableTest(
   inventory: OpenInventory,
   groups: readonly string[],
   { listLayers }: SeenHost,
@@ -191,6 +200,7 @@ function indexGroupNames(
     ({ kind, name = '' }) => kind.startsWith('group') && name !== 'all' && joined.has(name),
   );
   const names = new Set(listNamesIn(layers));
+  // A file that could not be read may set any variable.
   return layers.some(({ isUnread }) => isUnread) ? () => true : (name) => names.has(name);
 }
 
@@ -198,10 +208,10 @@ function listEffectiveGroups(
   inventory: OpenInventory,
   { path }: PlaybookFolder,
 ): ReadonlySet<string> {
-  const owners = openPlayFolders(inventory.files.system, inventory.readSettings(path))
+  const groupsWithFiles = openPlayFolders(inventory.files.system, inventory.readSettings(path))
     .all.filter(({ kind }) => kind === 'group_vars')
     .flatMap((folder) => folder.entries.map((entry) => folder.findOwner(entry)));
-  return new Set([...owners, ...inventory.listGroups().map(({ name }) => name)]);
+  return new Set([...groupsWithFiles, ...inventory.listGroups().map(({ name }) => name)]);
 }
 
 function indexHosts(view: ResolvedInventory): (host: string) => SeenHost {

@@ -1,7 +1,10 @@
 /**
  * Decides which plays apply to a *stand-in*, a made-up host that takes the place of those which an unreadable inventory
- * has. Mostly the pattern of the play decides. But a *guest* stands in for a group or host that has variables and that no
- * play names. It visits some plays, and there borrows the group that the play is for.
+ * has. The stand-in for the group `web` simply gets the plays whose `hosts` match `web`.
+ *
+ * But `group_vars/eu.yml` may exist although no play names `eu`. The stand-in for such a group or host is a *guest*. So
+ * that its variables have an effect, it visits some plays, and in a play for `web` it *borrows* the group `web`: it
+ * counts as a member there.
  */
 import { once } from '../../base/data/memo.js';
 import { patternOf, type Play } from '../playbooks/model.js';
@@ -18,22 +21,27 @@ interface StandInMatch extends Pick<Match, 'appliesTo'> {
 
 const noJoins = (): readonly Join[] => [];
 
-/** For a host that is no stand-in, the result answers as `match` does. */
+/**
+ * `match` gives Ansible's matching of the play's `hosts`. For a host that is no stand-in, the result answers as that
+ * does.
+ */
 export function matchStandIns(hosts: Hosts, play: Play, match: () => Match): StandInMatch {
+  // Whether the play may apply to some host without the groups that `group_by` and `add_host` add (`noJoins`).
   const hasOwnHosts = once(() =>
     hosts.listAll().some((host) => match().appliesTo(host, noJoins) !== 'no'),
   );
-  // Only a guest has `visits`, the patterns of its plays. It borrows nothing in a play that excludes it, or is for single
-  // hosts.
+  // Only a guest has `visits`, the `hosts` patterns of the plays that it visits.
   const listBorrowed = (host: string): readonly string[] => {
     const { groups = [], visits } = hosts.world?.standIns.get(host) ?? {};
     if (visits === undefined) return [];
     const terms = match().listTerms();
+    // The groups that the play is for: `web` and `live` for `web:&live:!old`.
     const implied = listImpliedGroups(terms);
-    const fits =
+    // A guest borrows nothing in a play that is for single hosts, or that excludes it.
+    const mayBorrow =
       implied.every((group) => hosts.read().groups.has(group)) &&
       !terms.excluded.some((term) => term === host || groups.includes(term));
-    return fits ? implied.filter((group) => !groups.includes(group)) : [];
+    return mayBorrow ? implied.filter((group) => !groups.includes(group)) : [];
   };
   const appliesTo: Match['appliesTo'] = (host, joins): Verdict => {
     const standIn = hosts.world?.standIns.get(host);

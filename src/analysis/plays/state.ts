@@ -1,10 +1,15 @@
 /**
- * Keeps the *writes* of a playbook, which are the tasks that may change variables or groups, and decides which of their
- * changes a host sees at a step, and how certainly.
+ * Remembers which tasks of a playbook may change variables or groups, and decides which of their changes a later task
+ * sees on a host, and how certainly:
  *
- * A *step* is a task at one place of a run, and its `time` counts the steps. It sees the writes with a smaller time. In a
- * *stretch* (a play, or one iteration of an include) that is not `linear`, as with `serial`, it may also see later
- * writes. Their changes are called *early*. The *doubts* of a change are its conditions that only a run decides.
+ *     - when: probe.rc == 0
+ *       block:
+ *         - set_fact: {port: 8080}
+ *         - debug: {var: port}    # certainly sees 8080, since it runs under the same condition
+ *     - debug: {var: port}        # may see it
+ *
+ * A *step* is a task at one place of a run, and its `time` is its position there. The record of a step such as this
+ * `set_fact` is a *write*. The main function is `visitChanges`.
  */
 import { countBefore, itemAt } from '../../base/data/arrays.js';
 import { memo } from '../../base/data/memo.js';
@@ -38,7 +43,7 @@ export function createState(): State {
 
 /** A log keeps the writes of one kind, with a list for each variable that is written or asked about. */
 function createLog<Change>(): Log<Change> {
-  const all = new Map<Write<Change>, readonly string[] | NameTest>();
+  const namesByWrite = new Map<Write<Change>, readonly string[] | NameTest>();
   // The writes that may set names which are not written down. `listFor` adds those that fit a name to its list, and
   // `checked` counts how many of them it has tried.
   const unnamed: { readonly write: Write<Change>; readonly fits: NameTest }[] = [];
@@ -52,12 +57,12 @@ function createLog<Change>(): Log<Change> {
     return list.writes;
   };
   // The answers about several names hold until the next write.
-  const byNames = new Map<unknown, readonly Write<Change>[]>();
+  const cachedAnswers = new Map<unknown, readonly Write<Change>[]>();
   return {
-    namesOf: (write) => all.get(write),
+    namesOf: (write) => namesByWrite.get(write),
     append(write, names) {
-      all.set(write, names);
-      byNames.clear();
+      namesByWrite.set(write, names);
+      cachedAnswers.clear();
       if (typeof names === 'function') unnamed.push({ write, fits: names });
       else if (names.some(isTemplated)) {
         const patterns = names.map(toPattern);
@@ -69,8 +74,8 @@ function createLog<Change>(): Log<Change> {
     },
     find(names) {
       if (names?.length === 1) return listFor(names[0] ?? '');
-      return memo(byNames, names, () =>
-        [...new Set(names?.flatMap(listFor) ?? all.keys())].sort(
+      return memo(cachedAnswers, names, () =>
+        [...new Set(names?.flatMap(listFor) ?? namesByWrite.keys())].sort(
           (a, b) => a.step.time - b.step.time,
         ),
       );
@@ -93,9 +98,11 @@ export function findWriteOf<T>(step: Step, writes: readonly Write<T>[]): Write<T
 type Visit<Change> = (change: Change, isCertain: boolean) => boolean;
 
 /**
- * Visits the changes that may have happened before a host gets to a step, the latest first. A write for which `skips` is
- * true is not evaluated. The early changes are visited once, just before the first write that is older than
- * `early.since`.
+ * Visits the changes that may have happened before a host gets to a step, the latest first. `viewpoint` has that step
+ * and host. A write for which `skips` is true is not evaluated.
+ *
+ * With `serial` or in a loop, a task further down may have run already. Its changes are called *early*. They are
+ * visited once, just before the first write that is older than `early.since`.
  */
 export function visitChanges<Change>(
   writes: readonly Write<Change>[],
@@ -116,6 +123,7 @@ export function visitChanges<Change>(
       early = undefined;
     }
     if (write === undefined || skips?.(write) === true) continue;
+    // The `doubts` of a change are its conditions that only a run decides.
     for (const { change, doubts } of write.effects(host).toReversed()) {
       const verdict = judge(doubts, viewpoint, write.isShared);
       if (verdict === 'no') continue;
@@ -125,30 +133,34 @@ export function visitChanges<Change>(
 }
 
 /**
- * The changes of later tasks that may have happened already: in an earlier iteration of a loop whose items are not known,
- * or by a host that is further on. They are older than all writes from the time `since` on, which belong to the current
- * iteration.
+ * The changes of later tasks that may have happened already: in an earlier iteration of a loop whose items are not
+ * known, or by a host that is further on. They are older than all writes from the time `since` on, which belong to the
+ * current iteration. `firstLater` is the index of the first write that the step does not see anyway.
  */
 function findEarly<Change>(
   writes: readonly Write<Change>[],
-  start: number,
+  firstLater: number,
   { step, host }: Viewpoint,
 ): { readonly since: number; readonly changes: readonly Change[] } | undefined {
   const stretches = listOutOfOrder(step.scope.conditions);
   const [outermost, innermost] = [stretches[0], stretches.at(-1)];
   if (outermost === undefined || innermost === undefined) return undefined;
+  // The end of the outermost part that the host itself may have run through before.
   const repeatsUntil = stretches.find(({ order }) => order === 'repeats')?.end ?? 0;
-  // A later write counts if it reaches other hosts, or if the host itself may have run it in an earlier iteration. It may
-  // depend on this step, so its `guesses` are taken, which need no evaluation.
+  // A later write counts if it reaches other hosts (`isShared`), or if the host itself may have run it in an earlier
+  // iteration. Evaluating it could need this step, so its `guesses` are taken: all that it may change, by its text.
   const changes = writes
-    .slice(start, countWrites(writes, outermost.end))
+    .slice(firstLater, countWrites(writes, outermost.end))
     .flatMap((write) =>
       write.isShared || write.step.time < repeatsUntil ? write.guesses(host) : [],
     );
   return { since: innermost.start, changes: changes.reverse() };
 }
 
-/** The plays and includes around a step in which it may see the writes of later tasks, outermost first. */
+/**
+ * The plays and includes around a step in which it may see the writes of later tasks, outermost first. A `Stretch` is
+ * the range of times of a play, or of one iteration of an include.
+ */
 export function listOutOfOrder(conditions: readonly Condition[]): readonly Stretch[] {
   return conditions.flatMap(({ stretch }) =>
     stretch && stretch.order !== 'linear' ? stretch : [],
@@ -156,9 +168,9 @@ export function listOutOfOrder(conditions: readonly Condition[]): readonly Stret
 }
 
 /**
- * Whether a change with these doubts has happened for the step that reads it. A condition that this step has too counts as
- * true. Another branch of an include that it is in counts as false, unless another host or an earlier iteration may have
- * taken it.
+ * Whether a change has happened for the step that reads it. `doubts` are the conditions of the change that only a run
+ * decides. A condition that the reader has too counts as true. If the change lies in another of the files that one
+ * include may choose, it has not happened, unless another host or an earlier iteration may have chosen that file.
  */
 function judge(
   doubts: readonly Condition[],
@@ -167,6 +179,7 @@ function judge(
 ): Verdict {
   let verdict: Verdict = 'yes';
   for (const doubt of doubts) {
+    // The reader's condition at the same depth of nesting.
     const ofReader = scope.conditions[doubt.depth];
     // While an inherited `when` is being evaluated, it does not count as true yet.
     const isBeingTested = isTesting === true && doubt.when !== undefined;
@@ -183,7 +196,7 @@ function judge(
   return verdict;
 }
 
-/** What a play and the earlier ones could not read. */
+/** The roles and files that a play and the earlier ones could not read. */
 export function listGapsUpTo({ state, index }: PlayRun): readonly GapWrite[] {
   return state.runs.slice(0, index + 1).flatMap(({ gaps }) => gaps);
 }
@@ -195,7 +208,7 @@ export function mayHaveAddedHosts({ state, index }: PlayRun): boolean {
   );
 }
 
-/** A copy of a step that takes no condition as true, so that it sees only the writes that happen in any case as certain. */
+/** A copy of a step that takes no condition as true. Only the writes that happen in any case are certain for it. */
 export function withoutConditions(step: Step): Step {
   return { ...step, scope: { ...step.scope, conditions: [] } };
 }

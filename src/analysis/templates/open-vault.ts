@@ -1,6 +1,7 @@
 /**
- * Gives an evaluation the plain text of `!vault` values. Reading a password is asynchronous and may
- * prompt, so it happens between two attempts, and only if a template has asked for such a value.
+ * Gives an evaluation of templates the plain text of `!vault` values. The evaluation is synchronous, while reading a
+ * password is asynchronous and may prompt. So the first attempt only notes which ciphertexts it wanted. These are then
+ * decrypted, and the evaluation is repeated. If no template reads such a value, no password is asked for.
  */
 import type { Decrypted, Keyring } from '../../formats/vault/keyring.js';
 import { passwordHelp } from '../../inventory/vars-files/read-vars-file.js';
@@ -8,16 +9,18 @@ import type { Decrypt } from './read-secret.js';
 import { encrypted } from './obstacles.js';
 import type { Obstacle } from './template-inventory.js';
 
-/** Calls `attempt` again after each password that it turns out to need, and returns its last result. */
+/** Calls `attempt` until it wants no new ciphertext, and returns its last result. */
 export async function withVault<T>(
   openKeyring: () => Keyring,
   attempt: (decrypt: Decrypt) => T,
 ): Promise<T> {
-  /** For each ciphertext, its plain text or why it cannot be read. */
+  // For each ciphertext, its plain text, or an `Obstacle` that says why it cannot be read.
   const answers = new Map<string, string | Obstacle>();
+  // One earlier decryption for each password. Its `decryptAlike` opens other texts with that password, synchronously.
   const passwords: Decrypted[] = [];
+  // The ciphertexts that the current attempt has asked for in vain.
   const wanted = new Set<string>();
-  const tryPasswords = (ciphertext: string): string | Obstacle | undefined => {
+  const tryKnownPasswords = (ciphertext: string): string | Obstacle | undefined => {
     for (const password of passwords) {
       const plaintext = answers.has(ciphertext) ? undefined : password.decryptAlike(ciphertext);
       if (plaintext !== undefined) answers.set(ciphertext, plaintext);
@@ -25,7 +28,7 @@ export async function withVault<T>(
     return answers.get(ciphertext);
   };
   const decrypt: Decrypt = (ciphertext) => {
-    const answer = tryPasswords(ciphertext);
+    const answer = tryKnownPasswords(ciphertext);
     if (answer === undefined) wanted.add(ciphertext);
     return answer ?? { ...encrypted, message: `${encrypted.message}; ${passwordHelp}` };
   };
@@ -33,7 +36,7 @@ export async function withVault<T>(
     const result = attempt(decrypt);
     if (wanted.size === 0 || !openKeyring().isConfigured) return result;
     for (const ciphertext of wanted) {
-      if (tryPasswords(ciphertext) !== undefined) continue;
+      if (tryKnownPasswords(ciphertext) !== undefined) continue;
       const opened = await openKeyring().decrypt(ciphertext);
       if (opened.ok) passwords.push(opened.value);
       answers.set(

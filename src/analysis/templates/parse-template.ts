@@ -1,4 +1,7 @@
-/** What the text of a template alone shows: its syntax tree, and the variables that it names. */
+/**
+ * Parses the template in a value, and says what its text alone shows. For `{{ db.host }}:{{ port }}`, `parse` gives the
+ * syntax tree, and `listPaths` gives the variable `db` with the key `host`, and the variable `port`.
+ */
 import { oncePerObject, memo } from '../../base/data/memo.js';
 import { nowhere } from '../../base/source/source.js';
 import {
@@ -31,7 +34,7 @@ export type ParsedTemplate =
 /** The names that a template reads, each with the constant keys that follow it, such as `db.host`. */
 export type NamedPaths = ReadonlyMap<string, readonly (readonly string[])[]>;
 
-/** What is known about each text. Several readers can share it. */
+/** The cached results for each text. Several readers can share them. */
 export interface ParsedTemplates {
   readonly trees: Map<string, ParsedTemplate>;
   readonly paths: Map<string, NamedPaths>;
@@ -42,7 +45,10 @@ export interface TemplateReader {
   readonly listPaths: (text: string) => NamedPaths;
   /** Adds a text that is not parsed here to those that `isWritten` knows. */
   readonly noteWritten: (text: string) => void;
-  /** Whether each part of a dotted name is a word in a text that was parsed or noted. */
+  /**
+   * Whether each part of a dotted name is a word in a text that was parsed or noted. A message may quote such a name,
+   * while any other may have been computed from a secret.
+   */
   readonly isWritten: (name: string) => boolean;
 }
 
@@ -50,7 +56,10 @@ export function createParsed(): ParsedTemplates {
   return { trees: new Map(), paths: new Map() };
 }
 
-/** Takes the `texts` of some files. A template is parsed once for both sides of a comparison, and for all edits. */
+/**
+ * The cache that belongs to an object, which is the store of the texts of a project's files. Both sides of a comparison
+ * and all edits share that store, so a template is parsed once for all of them.
+ */
 export const parsedOf = oncePerObject<object, ParsedTemplates>(createParsed);
 
 /** Returns functions that read each text once. */
@@ -87,6 +96,7 @@ function parse(text: string): ParsedTemplate {
   const parsed = parseVariable(text);
   if ('error' in parsed) {
     const { kind, message, unknownPlugin } = parsed.error;
+    // An unknown filter or test may exist where Ansible runs, so it makes the template only `unsupported`.
     const isInvalid = kind === 'syntax' && unknownPlugin === undefined;
     return {
       obstacle: isInvalid
@@ -134,13 +144,15 @@ function listPaths(text: string): NamedPaths {
   const tokens = statements.length > 0 ? [] : scanJinja(text, 'template');
   for (const token of tokens) if (token.kind === 'variable') add(token.text);
   const reads = listReadsOfText({ value: text, span: nowhere, form: 'value' });
+  // A read through `hostvars` may be that of another host's variable, and is left out.
   for (const { name, keys, through } of reads)
     if (through === 'name')
       add(
         name,
         keys.map(({ key }) => key),
       );
-  // A pattern of one part is a whole name, as in `lookup('vars', 'port')`.
+  // For a name that is looked up, `pattern` has the fixed parts. A single part is the whole name, as in `lookup('vars',
+  // 'port')`.
   for (const { pattern } of listOpenReads(statements)) if (pattern.length === 1) add(pattern[0]);
   paths.delete('omit');
   return paths;

@@ -10,7 +10,7 @@
  */
 import { parseText } from '../../analysis/jinja/parse-code.js';
 import { itemsAt, itemsOf, textOf } from '../../analysis/playbooks/fields.js';
-import { addIfNew } from '../../base/data/arrays.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { counted } from '../../base/text/counted.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -32,13 +32,13 @@ export function findBrokenConditions(
   { hosts }: { readonly hosts?: LintedHosts | undefined },
 ): readonly RuleFinding[] {
   const { project } = files;
-  const variablesOf = openVariableTypes(files, hosts);
-  // An alias repeats a condition, which is reported once.
-  const seen = new Set<Node>();
-  const findings = listConditions(project)
-    .filter(({ value }) => isShown(files, value) && addIfNew(seen, value))
-    .flatMap((conditions) => check(conditions, variablesOf(conditions)));
-  // The warnings in installed roles are joined into one, and their hints are dropped.
+  const lookUpFor = openVariableTypes(files, hosts);
+  const shown = listConditions(project).filter(({ value }) => isShown(files, value));
+  // A YAML alias repeats a condition, which is reported once.
+  const findings = firstOfEach(shown, ({ value }) => value).flatMap((conditions) =>
+    check(conditions, lookUpFor(conditions)),
+  );
+  // In installed roles, hints are dropped, and all warnings get the same `fold.key`, which joins them into one.
   return findings.flatMap((reported): RuleFinding | [] => {
     const { diagnostic: finding } = reported;
     if (!isThirdParty(project, finding.span.source.path)) return reported;
@@ -60,32 +60,35 @@ export function findBrokenConditions(
  */
 const maxGuards = 20;
 
-/** Checks each condition of one keyword, with the `when` of its play and blocks and the earlier items as its guards. */
+/**
+ * Checks each condition of one keyword, with the `when` of its play and blocks and the earlier items as its guards.
+ * `lookUp` gives the types that a variable may have.
+ */
 function check(conditions: Conditions, lookUp: LookUp): readonly RuleFinding[] {
   const { keyword, value, owners } = conditions;
-  // Any other keyword is evaluated after the `when` of its own task.
-  const before = keyword === 'when' ? owners.slice(0, -1) : owners;
-  let guards = before
+  // `owners` are the play, the blocks, and last the task. The `when` of the task guards all its other keywords.
+  const guardOwners = keyword === 'when' ? owners.slice(0, -1) : owners;
+  let guards = guardOwners
     .flatMap((owner) => itemsAt(owner, 'when').slice(-maxGuards))
     .flatMap((node) => parseCondition(node) ?? []);
   return itemsOf(value).flatMap((node) => {
     const expression = parseCondition(node);
     if (expression === undefined && hasInnerTemplate(node))
       return { diagnostic: reportInnerTemplate(node), needsNewCore: true };
-    const possibles = expression
+    const possibleTypes = expression
       ? inferOperand(expression, { lookUp, guards })
       : inferOther(node, keyword === 'that' && node === value, lookUp);
     guards = [...guards, expression ?? []].flat().slice(-maxGuards);
-    // A type is broken if it is certainly no boolean. In `assert`, an empty value does not count: the assertion fails on
-    // it in every version, which is what it is for.
-    const broken = possibles.filter(
+    // A type is broken if it is certainly no boolean. In `assert`, an empty value does not count: the assertion is
+    // meant to fail on it, and does so in every version.
+    const broken = possibleTypes.filter(
       (possible) =>
         isBroken(possible) &&
         !(keyword === 'that' && (possible.type === 'none' || possible.onlyIf === 'empty')),
     );
     // Whether the condition can also give a boolean. `mayLose` marks a value that another definition may always
     // override.
-    const mayWork = possibles.some(
+    const mayWork = possibleTypes.some(
       ({ type, mayLose }) => mayLose !== true && (type === 'boolean' || type === 'unknown'),
     );
     return (

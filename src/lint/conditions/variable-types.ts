@@ -47,7 +47,10 @@ const maxDepth = 6;
 /** How many values are read for one condition, so that the work stays linear. */
 const maxReads = 2000;
 
-/** Returns a function that gives, for the conditions of one keyword, the look-up of their variables. */
+/**
+ * Returns a function that takes the conditions of one keyword, such as one `when`, and gives their `LookUp`: a function
+ * from a variable and its keys to the types that the value may have there.
+ */
 export function openVariableTypes(
   files: LintedFiles,
   hosts: LintedHosts | undefined,
@@ -57,7 +60,9 @@ export function openVariableTypes(
   const runsWith = runsWithTester(project);
   return ({ keyword, value, owners }) => {
     const { source } = value;
+    // `owners` are the play and the blocks around the conditions, and last their task.
     const task = owners.at(-1);
+    // `failed_when` and the like see what their own task registers, and `when` does not.
     const reader = { source, owners, seesOwnResult: keyword !== 'when' };
     const byPath = new Map<string, readonly PossibleType[]>();
     let reads = 0;
@@ -77,18 +82,22 @@ export function openVariableTypes(
             return unlessMixed(keys.reduce(lookInto, ofItems(task, lookUpDeeper)));
           const definitions = listDefinitions(name, source.path);
           if (definitions === undefined) return unknown;
-          const read = (definition: Definition): readonly PossibleType[] =>
+          const typesOf = (definition: Definition): readonly PossibleType[] =>
             ++reads > maxReads
               ? unknown
               : keys.reduce(lookInto, ofDefinition(name, definition, lookUpDeeper));
           // True if the condition itself reads the variable of its own host. A value in `hostvars`, or one that another
           // value needs, may have been set for another host or task, so it need not reach this task.
           const isDirect = depth === 0 && path[0] === name;
-          return weighValues(chooseDefinitions(project, definitions, reader, name), read, {
+          // `chooseDefinitions` keeps the definitions that can reach the task, and `weighValues` marks the types of
+          // those that may lose. It can ask the three questions below.
+          return weighValues(chooseDefinitions(project, definitions, reader, name), typesOf, {
+            // From which places may each host get the value at this task?
             listCandidates: () =>
               listCandidates(project, hosts && playsOf(project, hosts), task ?? value, name),
+            // May one playbook load both the definition and the file of the condition?
             runsWith: (definition) => runsWith(definition, source),
-            // A play, role or task sets it, and the text alone does not show that this task gets it.
+            // Does a play, role or task set it, without the text alone showing that this task gets it?
             needsRun: (definition) =>
               isDirect && isOfPlays(definition) && !isAtHand(project, definition, reader),
           });
@@ -107,19 +116,21 @@ function withoutHostvars(path: VariablePath): VariablePath {
 function ofItems(task: Node | undefined, lookUp: LookUp): readonly PossibleType[] {
   const loop = nodeAt(task, 'loop') ?? nodeAt(task, 'with_items');
   if (loop === undefined) return unknown;
+  // An empty list (`isTrue: false`) has no items.
   const items = lookInto(ofValue(loop, lookUp).filter(({ isTrue }) => isTrue !== false));
   // `with_items` flattens a list of lists.
   return items.some(({ type }) => type === 'list') ? unknown : items;
 }
 
 /**
- * Keeps the types of items only if none of them may be a boolean (`isBroken`). Otherwise it gives `unknown`, since
- * another condition may select just the booleans.
+ * Keeps the types of items only if each is undefined, or certainly no boolean (`isBroken`). Otherwise it gives
+ * `unknown`, since another condition may select just the booleans.
  */
 function unlessMixed(items: readonly PossibleType[]): readonly PossibleType[] {
   return items.every((item) => isBroken(item) || item.type === 'undefined') ? items : unknown;
 }
 
+/** The types that one definition gives. Each records in `from` where it is set, for the message. */
 function ofDefinition(
   name: string,
   definition: Definition,
@@ -127,9 +138,10 @@ function ofDefinition(
 ): readonly PossibleType[] {
   const { kind, value, span } = definition;
   const from = { name, span, isDefault: kind === 'role_defaults' };
+  // A whole result has a fixed type. With `isPart`, a map in `register` picks only a part of it.
   if (kind === 'register' && definition.isPart !== true) return [{ ...registered, from }];
   if (kind === 'vars_prompt') return [{ type: 'text', from }];
-  // Before 2.19, `set_fact` made a boolean of a word such as `no`.
+  // Before 2.19, `set_fact` made a boolean of a word such as `no` (`isFlag`), so that word is no mistake there.
   return ofValue(value, lookUp).map((possible) => ({
     from,
     ...possible,

@@ -37,12 +37,14 @@ export function findMisspelledPaths(
 
 /** Reports each misspelled role at the first use of its name, where the hint on a missing role would be. */
 function findMisspelledRoles(project: Project): readonly RuleFinding[] {
-  // A gap is a role or file that could not be read. The set has only the first gap for each name, and a gap is deleted
-  // when it is checked, so each role is checked once.
+  // A gap is a role or file that could not be read. The set has only the first gap for each name. Several plays may
+  // share a gap, so it is deleted when it is checked.
   const unchecked = new Set(listGaps(project).filter(({ kind }) => kind === 'missing-role'));
   return project.plays.flatMap((play) =>
     contentsOf(project, play).gaps.flatMap((gap) => {
-      const meant = unchecked.delete(gap) ? findMeantRole(project, play, gap) : undefined;
+      if (!unchecked.has(gap)) return [];
+      unchecked.delete(gap);
+      const meant = findMeantRole(project, play, gap);
       if (meant === undefined) return [];
       return report('role', gap.name, gap.span, meant);
     }),
@@ -59,21 +61,28 @@ function findMeantRole(project: Project, play: Play, gap: Gap): string | undefin
   const { path } = gap.span.source;
   // The name may have a collection, as `acme.base.ntp` has.
   const [, collection, shortName = gap.name] = /^(\w+\.\w+)\.(\w+)$/.exec(gap.name) ?? [];
-  const installed = collection && findCollection(files.system, folder, collection);
-  const caller = classifyPath(project, path).role;
-  const bases = installed
-    ? [join(installed, 'roles')]
-    : [...listRoleFolders(files.system, folder), ...(caller ? [dirname(caller)] : []), folder.path];
+  const collectionFolder = collection && findCollection(files.system, folder, collection);
+  const callingRole = classifyPath(project, path).role;
+  const roleFolders = collectionFolder
+    ? [join(collectionFolder, 'roles')]
+    : [
+        ...listRoleFolders(files.system, folder),
+        ...(callingRole ? [dirname(callingRole)] : []),
+        folder.path,
+      ];
   // The folders of roles are searched for a name that is one slip away.
-  const near = findNearPath(files, bases, installed ? shortName : gap.name, (candidate) =>
-    hasRoleFiles(files.system, candidate),
+  const near = findNearPath(
+    files,
+    roleFolders,
+    collectionFolder ? shortName : gap.name,
+    (candidate) => hasRoleFiles(files.system, candidate),
   );
   if (near === undefined || isThirdParty(project, path) || mayBeSupplied(project, play, gap))
     return undefined;
   // Git may ignore the whole folder into which roles are installed. That is no excuse if the requirements name the near
   // role.
   if (mayBeElsewhere(project, near) && !isInSupplyLists(project, near.name)) return undefined;
-  return installed ? `${collection}.${near.name}` : near.name;
+  return collectionFolder ? `${collection}.${near.name}` : near.name;
 }
 
 function findMisspelledFiles(
@@ -110,6 +119,8 @@ function createHostTest(
     () => new Set(hosts?.inventory.listHosts().flatMap((host) => host.split(/[._-]/))),
   );
   const hostVars = join(use.project.root, 'host_vars');
+  // `segment` is the part of the path with the slip, such as `webb.key`, and `word` is `webb`. The host may also be one
+  // of another inventory, which `findInOthers` searches.
   return ({ segment, word }) =>
     wordsOfHosts().has(word) ||
     [word, segment, basename(segment, extname(segment))].some(
@@ -117,7 +128,10 @@ function createHostTest(
     );
 }
 
-/** The names of the files that the lookup `password` or a module with a `path` may create, or that a task tests for. */
+/**
+ * The names of the files that a task may create or test for, as with `path: app.key` or `lookup('password',
+ * 'db.pass')`.
+ */
 const listPreparedNames = oncePerObject((project: Project) =>
   indexFileNames(project, /(?<![\w-])path(?::\s|=)|\(["'](?:ansible\.builtin\.)?password["']/),
 );

@@ -39,9 +39,10 @@ export function findOverriddenByPlay(
 ): readonly Foldable[] {
   const { use, sources } = files;
   // The maps of plays and roles that rank above the inventory. Only the names in them can be lost.
-  const maps = new Set(listPossibleVars(project).above.map(({ vars }) => vars));
-  const names = new Set([...maps].flatMap(({ entries }) => entries).map(({ key }) => key));
-  // Values for all hosts are left out, since a play may well mean to replace them.
+  const higherMaps = new Set(listPossibleVars(project).above.map(({ vars }) => vars));
+  const names = new Set([...higherMaps].flatMap(({ entries }) => entries).map(({ key }) => key));
+  // Values for all hosts are left out, since a play may well mean to replace them. A `layer` is the map of variables
+  // that has the value, and the kind `inventory` is the top-level `vars` of a typed inventory.
   const variables = listVariables(files, hosts).filter(
     ({ name, layer, entry }) =>
       names.has(name) &&
@@ -51,7 +52,7 @@ export function findOverriddenByPlay(
   );
   if (variables.length === 0) return [];
   const losses = findLosses(project, hosts, variables);
-  const findDoubt = doubtFinder(files, hosts, project);
+  const findRefutingSource = refutingSourceFinder(files, hosts, project);
   const isReadFromHostvars = oncePerKey((name) =>
     findUses(use.project, name, sources).uses.some(
       ({ how, span }) => how === 'hostvars' || textAt(lineAround(span)).includes('hostvars'),
@@ -59,10 +60,12 @@ export function findOverriddenByPlay(
   );
   return variables.flatMap((variable) => {
     const loss = losses.get(variable);
+    // If a play loads the file itself, as with `vars_files`, the value has a higher precedence there.
     if (loss === undefined || isLoadedByPlay(variable, use)) return [];
     const isUsed =
       loss.isUsedByAPlay || isLinked(use, variable) || isReadFromHostvars(variable.name);
-    return unlessRefuted(report(variable, loss, isUsed), findDoubt(variable, loss));
+    // The finding also becomes a hint if a source of the inventory that was not read could prove it wrong.
+    return unlessRefuted(report(variable, loss, isUsed), findRefutingSource(variable, loss));
   });
 }
 
@@ -70,36 +73,39 @@ export function findOverriddenByPlay(
  * Returns a function that names a source of the inventory which was not read and could refute a finding. It could if it
  * may change which hosts get the value, or which hosts a play has that reads the variable.
  */
-function doubtFinder(
+function refutingSourceFinder(
   files: LintedFiles,
   linted: LintedHosts,
   project: Project,
 ): (variable: Variable, loss: Loss) => string | undefined {
   if (linted.inventory.unreadSources.length === 0) return () => undefined;
-  const doubts = openDoubts(files, linted);
-  // An unread source that may add hosts to a group in the `hosts` of a play. For a wildcard or the like, any source may.
-  const findDoubtOfPlay = oncePerObject(({ node }: Play) =>
+  // Its `ofMembers` names an unread source that may provide a host, or add hosts to a group.
+  const unreadSources = openDoubts(files, linted);
+  // An unread source that may add hosts to a group in the `hosts` of a play. For a wildcard, any source may.
+  const findSourceForPlay = oncePerObject(({ node }: Play) =>
     stringsAt(node, 'hosts')
       .flatMap((pattern) => pattern.split(/[\s,:&!]+/))
       .filter((name) => name !== '' && name !== 'all')
       .map((name) =>
-        /^[\w.-]+$/.test(name) ? doubts.ofMembers('group_vars', name) : linted.unread,
+        /^[\w.-]+$/.test(name) ? unreadSources.ofMembers('group_vars', name) : linted.unread,
       )
       .find(Boolean),
   );
-  // The same for the first such play that reads the variable.
-  const findDoubtOfReader = oncePerKey((name) => {
+  // The source of the first play that has such a source and reads the variable.
+  const findSourceForReader = oncePerKey((name) => {
     const reader = project.plays.find(
       (play) =>
-        findDoubtOfPlay(play) !== undefined &&
+        findSourceForPlay(play) !== undefined &&
         contentsOf(project, play).scopes.some((scope) => findFirstRead(project, scope, name)),
     );
-    return reader && findDoubtOfPlay(reader);
+    return reader && findSourceForPlay(reader);
   });
   // A layer without a `name` has the variables of one host, and any other those of a group.
   return ({ name, layer }, { hosts: [host = ''] }) =>
-    doubts.ofMembers(layer.name === undefined ? 'host_vars' : 'group_vars', layer.name ?? host) ??
-    findDoubtOfReader(name);
+    unreadSources.ofMembers(
+      layer.name === undefined ? 'host_vars' : 'group_vars',
+      layer.name ?? host,
+    ) ?? findSourceForReader(name);
 }
 
 /** Whether the file of a variable is a link, or is also loaded in another way. Other hosts may then get the value. */

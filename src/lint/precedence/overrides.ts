@@ -1,7 +1,11 @@
 /**
- * Collects which value of an inventory or a variables file overrides which, over all hosts and all folders of playbooks,
- * and which values no host ends up with. A *layer* is one map of variables that a host gets, such as a file in
- * `group_vars`. The other files in this folder decide which of these overrides are worth a finding.
+ * Collects which value of an inventory or a variables file overrides which, and which values no host ends up with:
+ *
+ *     port: 80      # group_vars/all.yml, unused if all hosts are in `web`
+ *     port: 8080    # group_vars/web.yml, which overrides it on the hosts of `web`
+ *
+ * It covers all hosts and all folders of playbooks. A *layer* is one map of variables that a host gets, such as each of
+ * these files. The other files in this folder decide which overrides are worth a finding.
  */
 import type { VarsUse } from '../../analysis/vars-use/vars-use.js';
 import { findLostValues, type LostValue } from '../../ansible/layers/fold.js';
@@ -39,7 +43,10 @@ export interface Overrides {
   readonly unused: readonly UnusedValue[];
 }
 
-/** `isReadInside` says whether the expressions or exports of a typed inventory may read its own value of a variable. */
+/**
+ * `isReadInside` says whether the expressions or exports of a typed inventory may read a variable. They then need the
+ * value in that inventory, even if a variables file overrides it for plays.
+ */
 export function collectOverrides(
   hosts: readonly HostLayers[],
   isReadInside: (variable: string) => boolean,
@@ -58,7 +65,7 @@ export function collectOverrides(
       const id = [identify(high), identify(low), ...lost.keys].join('\n');
       contest.overrides.push(memo(overrides, id, () => ({ ...lost, high, low, hosts: [] })));
 
-      // The value of a tag is a default for the hosts that have no `host_vars`.
+      // A value that a typed inventory shares among hosts, as a tag does, is a default for those without `host_vars`.
       const isDefault = low.layer.kind !== 'host' && high.layer.kind === 'host_vars';
       const isStillNeeded = (): boolean =>
         isTypedLayer(low.layer) && (isDefault || isReadInside(variable));
@@ -74,7 +81,7 @@ export function collectOverrides(
   // The values that some host ends up with, wholly or in part.
   const effective = new Set<string>();
   // The entries of each layer that have lost on all hosts so far. Only these need a look on the next host.
-  const unproven = new Map<Layer, readonly Entry[]>();
+  const alwaysLost = new Map<Layer, readonly Entry[]>();
   for (const { name, layers } of hosts) {
     const lostWhole = new Set<Entry>();
     for (const contest of listContests(layers)) {
@@ -82,10 +89,10 @@ export function collectOverrides(
       for (const entry of contest.lostWhole) lostWhole.add(entry);
     }
     for (const layer of layers) {
-      const entries = unproven.get(layer) ?? layer.vars.entries;
+      const entries = alwaysLost.get(layer) ?? layer.vars.entries;
       for (const entry of entries)
         if (!lostWhole.has(entry)) effective.add(identify({ layer, entry }));
-      unproven.set(
+      alwaysLost.set(
         layer,
         entries.filter((entry) => lostWhole.has(entry)),
       );
@@ -108,9 +115,10 @@ interface Contest {
 function contestLister(
   decide: (setters: readonly Layer[], variable: string) => Contest,
 ): (layers: readonly Layer[]) => readonly Contest[] {
-  const number = createNumbering();
+  const numberOf = createNumbering();
   const contests = new Map<string, Contest>();
   return (layers) => {
+    // For each variable, the first layer that sets it. Once a second one does, `contested` lists them all.
     const lowest = new Map<string, Layer>();
     const contested = new Map<string, Layer[]>();
     for (const layer of layers)
@@ -120,7 +128,9 @@ function contestLister(
         else memo(contested, key, () => [first]).push(layer);
       }
     return Array.from(contested, ([variable, setters]) =>
-      memo(contests, `${setters.map(number).join()} ${variable}`, () => decide(setters, variable)),
+      memo(contests, `${setters.map(numberOf).join()} ${variable}`, () =>
+        decide(setters, variable),
+      ),
     );
   };
 }
@@ -132,13 +142,14 @@ function settingOf(lost: LostValue, side: 'winner' | 'loser'): Setting {
 }
 
 /**
- * A key for the place where a value is written, which the hosts of a range and the users of an alias share. A value without
- * a known place has the offset 0, and is told apart by its group.
+ * A key for the place where a value is written. The hosts of a range such as `web[1:3]` share it, and so do the users
+ * of a YAML alias. A value without a known place has the offset 0, and is told apart by its group.
  */
 export function identify({ layer, entry: { source, start, key } }: Setting): string {
   return `${source.path} ${start} ${key} ${start === 0 ? (layer.name ?? '') : ''}`;
 }
 
+/** The settings of the same variable in the layers above `low`, except for maps that are merged with it. */
 function listReplacements(layers: readonly Layer[], low: Setting): readonly Setting[] {
   return layers.slice(layers.indexOf(low.layer) + 1).flatMap((layer) => {
     const entry = findEntry(layer.vars, low.entry.key);

@@ -1,8 +1,12 @@
 /**
- * Collects the Jinja of plays and tasks: their conditions, keywords and arguments, and the files that `template`
- * renders. Each text can say whether a play gets to it.
+ * Collects the Jinja of plays and tasks, for the rules that check syntax: conditions, keywords, arguments, and the
+ * files that `template` renders. This task has three such texts, which are the file `motd.j2`, its `dest` and its
+ * condition:
  *
- * A *step* is a task as the interpreter of plays comes to it. A task without steps is not reached.
+ *     - template: {src: motd.j2, dest: "{{ folder }}/motd"}
+ *       when: show_motd
+ *
+ * Each text has a `usage`, which says whether a play gets to it, and where the files that it names are searched.
  */
 import { basename } from 'node:path';
 import { parseText } from '../../analysis/jinja/parse-code.js';
@@ -70,20 +74,21 @@ export function listTaskTexts(project: Project): TaskTexts {
   // is reached, and the set is complete by then.
   const fixedSources = new Set<string>();
   // A scope is a role in a play, or the play's own tasks. Scopes with the same files are read once.
-  for (const alike of groupedBy(listScopes(project), keyOfFiles).values()) {
-    const [{ play, use }] = alike;
+  for (const sameScopes of groupedBy(listScopes(project), keyOfFiles).values()) {
+    const [{ play, use }] = sameScopes;
     const place = { ...startOfPlay(project, play), role: use?.role };
     // The keywords of a play, and the `when` of a role entry, are evaluated in any run.
     const alwaysReached = { listPlaces: () => [place], isReached: () => true };
     // `use` is the use of a role, and is undefined for the play's own tasks.
     if (use === undefined) pushAll(texts, listInOwner(play.node, alwaysReached));
-    for (const scope of alike)
+    for (const scope of sameScopes)
       if (scope.use?.how === 'roles' || scope.use?.how === 'dependency')
         pushAll(texts, listInConditions(nodeAt(scope.use.node, 'when'), alwaysReached));
     const seen = new Set<Node>();
-    for (const task of listTasks(project, alike[0])) {
+    for (const task of listTasks(project, sameScopes[0])) {
+      // A step is one place at which a run may come to the task. A task without steps is not reached.
       const listSteps = once(() =>
-        [...new Set(alike.map((scope) => scope.play))].flatMap(
+        [...new Set(sameScopes.map((scope) => scope.play))].flatMap(
           (user) => indexPossibleSteps(project, user, task.place.file).get(task.node) ?? [],
         ),
       );
@@ -92,6 +97,7 @@ export function listTaskTexts(project: Project): TaskTexts {
         isReached: () => listSteps().length > 0,
         task,
       };
+      // A block is read once, with the first of its tasks.
       for (const owner of [...task.blocks, task.node].filter((node) => !seen.has(node))) {
         seen.add(owner);
         pushAll(texts, listInOwner(owner, usage));
@@ -112,7 +118,10 @@ export function listInOwner(owner: MapNode, usage: Usage): readonly JinjaText[] 
   return listWritten(owner).map((text) => ({ ...text, usage }));
 }
 
-/** The same texts without a usage, which all plays and environments share. */
+/**
+ * The texts of `listInOwner` with the placeholder `nowhere` as their usage, so that all plays and inventories can share
+ * them.
+ */
 const listWritten = oncePerObject((owner: MapNode) =>
   owner.entries.flatMap(({ key, value }) => {
     if (skippedKeys.has(key)) return [];
@@ -164,7 +173,7 @@ function listRendered(
   const listNames = once(() =>
     listSteps()
       .flatMap((step) => listRounds(step, otherHost))
-      .map((round) => textOf(nodeOf(round.evaluate(src)))),
+      .map((variables) => textOf(nodeOf(variables.evaluate(src)))),
   );
   const options = readDelimiters(args.entries);
   // The spellings of `src` are the text itself or, for one such as `{{ item }}`, the strings of the loop and `vars`.

@@ -1,6 +1,8 @@
 /**
- * Collects the Jinja in the values of variables. Ansible evaluates a variable only when something reads it, so such a
- * text is reached only if the variable is loaded and a text that is reached reads it.
+ * Collects the Jinja in the values of variables, for the rules that check syntax. Each text can say whether it is
+ * *reached*, which means that a play evaluates it. Ansible evaluates a variable only when something reads it:
+ *
+ *     url: "http://{{ domain }}"    # reached if `url` is loaded, and a task or a reached variable reads it
  */
 import { isCertain, findWrittenUses } from '../../analysis/search/uses.js';
 import { listRoles } from '../../analysis/playbooks/all-files.js';
@@ -21,7 +23,7 @@ export interface LoadedVariable {
   /** Its name in Ansible. */
   readonly name: string;
   readonly entry: Entry;
-  /** Here, `isReached` says whether the variable is loaded. */
+  /** Here, `isReached` says only whether the variable is loaded, not whether it is read. */
   readonly usage: Usage;
 }
 
@@ -31,10 +33,11 @@ export function listLoadedVariables(
   hosts: LintedHosts | undefined,
 ): readonly LoadedVariable[] {
   const { project } = files;
-  const included = new Set(listNamedFiles(project).flatMap(({ paths }) => paths));
+  const loadedPaths = new Set(listNamedFiles(project).flatMap(({ paths }) => paths));
+  // Without known `hosts`, all variables files of the inventory count as loaded.
   const maps = new Set([
     ...[...listVarsOfPlays(project), ...(hosts ? [] : files.listLayers())].map(({ vars }) => vars),
-    ...[...included].flatMap((path) => mapsOf(project.files.parseIf(path).root)),
+    ...[...loadedPaths].flatMap((path) => mapsOf(project.files.parseIf(path).root)),
   ]);
   const placesOf = oncePerObject(({ path }: Source) => listReadingPlaces(project, path));
   const toVariable = (name: string, entry: Entry, isReached: () => boolean): LoadedVariable => ({
@@ -46,13 +49,14 @@ export function listLoadedVariables(
     ...[...maps].flatMap(({ entries }) =>
       entries.map((entry) => toVariable(entry.key, entry, () => true)),
     ),
+    // With them, a value of the inventory counts as loaded if it wins on some host.
     ...(hosts ? listTemplated(hosts).values : []).map(({ name, entry, listHosts }) =>
       toVariable(name, entry, () => listHosts().length > 0),
     ),
   ];
 }
 
-/** A lookup in the variables of a role searches that role. In other variables, it searches beside the playbooks. */
+/** Where a lookup in a variables file searches for files: beside the playbooks, and in the role that has the file. */
 function listReadingPlaces(project: Project, file: string): readonly SearchStart[] {
   const role = listRoles(project).installed.find(({ path }) => isWithin(path, file));
   return listPlayFolders(project).map((folder) => ({ project, folder, role, file }));
@@ -74,6 +78,7 @@ export function listVariableTexts(
       answers.set(name, false);
       // Ansible itself reads its settings.
       if (name.startsWith('ansible_')) return true;
+      // A use is certain if it spells out the name, which a computed name does not.
       return findWrittenUses(project, name, sources).some(
         (read) => isCertain(read) && isEvaluated(read.span),
       );

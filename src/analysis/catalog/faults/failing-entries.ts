@@ -1,12 +1,16 @@
 /**
- * The faults of a task that holds whole entries of `hostvars`, in which a variable needs something undefined:
+ * Finds out whether a task fails because it holds a *broken entry* of `hostvars`: all variables of a host, one of which
+ * needs something undefined. This task fails if any host of `web` has `url: "{{ undefined_name }}"`:
  *
  *     - debug: {msg: "{{ item.inventory_hostname }}"}
  *       loop: "{{ groups.web | map('extract', hostvars) }}"
  *
- * From ansible-core 2.19 on, such an entry fails every loop and every argument. An older core only fails where it
- * evaluates the items once more, which it does with the variables of the task. If the version is not known, only
- * what fails on both counts.
+ * From ansible-core 2.19 on, a broken entry fails every loop and every argument. An older core only fails where it
+ * evaluates the items once more, which it does with the variables of the task. If the version is not known, only what
+ * fails on both counts.
+ *
+ * A `job` is the task on one host, with the `engine` that evaluates its templates. A `pass` is one iteration of its
+ * loop.
  */
 import { shortPluginName } from '../../../base/text/ansible-names.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
@@ -29,10 +33,7 @@ import type { TaskJob } from '../job.js';
 import { isNewCore } from '../../templates/controller.js';
 import { addIfNew } from '../../../base/data/arrays.js';
 
-/**
- * What a broken entry does to a loop. An entry of `hostvars` is broken if one of its variables needs something
- * undefined.
- */
+/** What a broken entry does to a loop. */
 type EntryInLoop =
   | { readonly kind: 'loop fails'; readonly fault: Fault }
   /** The item of one pass is undefined for the task that reads it. */
@@ -52,9 +53,9 @@ export function findFailingEntry(job: TaskJob, entries: readonly Value[]): Fault
 }
 
 /**
- * Looks for the first pass, which is the task for one item, whose item holds a broken entry. From 2.19 on, that fails the
- * whole loop. An older core does so only for `with_nested` and `with_together`. With `loop`, it leaves the item
- * undefined, and with any other `with_` it does not fail.
+ * Looks for the first pass whose item holds a broken entry. From 2.19 on, that fails the whole loop. An older core does
+ * so only for `with_nested` and `with_together`. With `loop`, it leaves the item undefined, and with any other `with_`
+ * it does not fail.
  */
 export function findEntryInLoop(
   job: TaskJob,
@@ -71,6 +72,7 @@ export function findEntryInLoop(
   if (!mayHoldEntries || (!failsAtOnce && loop.key !== 'loop')) return undefined;
   const failsInTask = createTaskTest(job);
   for (const pass of passes) {
+    // A pass with `doubt` may never happen.
     const candidates = pass.doubt ? [] : listBrokenInItem(job, pass);
     // An older core fails only if the variables of the task do not supply the missing name either.
     const broken = isNew ? candidates[0] : candidates.find(failsInTask);
@@ -86,32 +88,38 @@ export function findEntryInLoop(
 }
 
 /**
- * Gives a call that fails on an undefined item the message of the broken entry. Its own message would only name the
- * missing variable, which the task never mentions.
+ * Gives a call that fails on an undefined item the message of the broken entry of `hostvars`. Its own message would
+ * only name the missing variable, which the task never mentions. Here, `Entry` is the record of what a task does, such
+ * as a call of a module.
  */
-export function explainByEntry(entry: Entry, faultOfHostvars: Fault): Entry {
-  if (entry.kind !== 'call' || entry.fault?.kind !== 'expression') return entry;
-  const { missingNames } = entry.fault;
-  if (!faultOfHostvars.missingNames.some((name) => missingNames.includes(name))) return entry;
-  return { ...entry, fault: { ...entry.fault, message: describeFault(faultOfHostvars) } };
+export function explainByEntry(call: Entry, faultOfHostvars: Fault): Entry {
+  if (call.kind !== 'call' || call.fault?.kind !== 'expression') return call;
+  const { missingNames } = call.fault;
+  if (!faultOfHostvars.missingNames.some((name) => missingNames.includes(name))) return call;
+  return { ...call, fault: { ...call.fault, message: describeFault(faultOfHostvars) } };
 }
 
 function toEntryFault({ step }: TaskJob, { message, missingNames }: BrokenEntry): Fault {
   return expressionFault(message, step.node, { missingNames });
 }
 
+/** The broken entries anywhere in the item of a pass. */
 function listBrokenInItem(job: TaskJob, pass: Pass<Raw>): readonly BrokenEntry[] {
   const { engine } = job;
   const [item = null] = pass.locals.values();
-  const open = (raw: Raw): Value => {
+  // Evaluates a part of the item that is still a template. A part that fails counts as null.
+  const evaluatePart = (raw: Raw): Value => {
     const result = engine.capture(job.openScope(), givenExpression, raw);
     return 'value' in result ? result.value : null;
   };
-  const entries = engine.evaluate(() => listWholeEntries(item, open)) ?? [];
+  const entries = engine.evaluate(() => listWholeEntries(item, evaluatePart)) ?? [];
   return entries.flatMap((entry) => listBrokenIn(job, entry));
 }
 
-/** Returns a function that tests once for each template whether the variables of the task leave it undefined too. */
+/**
+ * Returns a test whether the failing template of a broken entry also fails with the variables of the task. It does not
+ * if the loop sets the missing name. Each template is evaluated only once: a repeated one gives false.
+ */
 function createTaskTest({ engine, step, openScope }: TaskJob): (broken: BrokenEntry) => boolean {
   const tested = new Set<object>();
   return ({ template, missingNames }) =>

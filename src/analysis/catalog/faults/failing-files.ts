@@ -8,8 +8,9 @@ import type { Call } from '../model.js';
 import { toFault, type Fault, expressionFault } from './model.js';
 
 /**
- * If only a run chooses among several templates, all of them must fail. `controller` is left out for the config of a
- * service.
+ * The fault of a call, judged by the `files` that it writes. It has several if only a run chooses among templates, and
+ * all of these must then fail. `controller` is the installed Ansible. It is left out for a config of a typed
+ * inventory's service, which is no task.
  */
 export function findFailingFile(
   { files, module, span, unset }: Pick<Call, 'files' | 'module' | 'span' | 'unset'>,
@@ -17,9 +18,10 @@ export function findFailingFile(
 ): Fault | undefined {
   const content = files[0]?.content;
   if (content === undefined) return undefined;
-  // Before 2.19, `failed_when` also judges an error in the source of a file.
+  // Whether the error becomes a result of the task, which `failed_when` can overrule. Before 2.19, it does.
   const givesResult = controller !== undefined && !isNewCore(controller);
-  // A content with segments was rendered or copied, or is unknown. It is a fault only if Git ignores its absent source.
+  // A content with `segments`, the pieces of its text, has not failed. Its source may still be absent and ignored by
+  // Git, and so be missing where Ansible runs.
   if ('segments' in content) {
     const { ignoredName } = content;
     if (ignoredName === undefined) return undefined;
@@ -36,7 +38,8 @@ export function findFailingFile(
       givesResult: givesResult || isTemplate,
     });
   }
-  if (!files.every((write) => write.content.kind === 'fails' && write.content.isLimited !== true))
+  // A template that only exceeds our limits (`isLimited`) may work in Ansible.
+  if (!files.every((file) => file.content.kind === 'fails' && file.content.isLimited !== true))
     return undefined;
   const message = (content.span ? `${lineOf(content.span)}: ` : '') + content.message;
   return expressionFault(message, content.span ?? span, {
@@ -45,7 +48,10 @@ export function findFailingFile(
   });
 }
 
-/** The variables that the templates of a call lack. `unset` tells these from missing keys. */
+/**
+ * The variables that the templates of a call lack. `missingNames` also has missing keys of maps, so only the names in
+ * `unset` count, which are the variables that the task reads and nothing sets.
+ */
 export function listMissingInFiles(files: Call['files'], unset: Call['unset']): readonly string[] {
   return files
     .flatMap(({ content }) => (content.kind === 'fails' ? (content.missingNames ?? []) : []))
