@@ -17,23 +17,26 @@ export function findThroughAliases<Reader>(
   listReaders: (name: string) => readonly Reader[],
 ): { readonly readers: readonly Reader[]; readonly through: string | undefined } {
   const direct = listReaders(name);
-  for (const alias of direct.length > 0 ? [] : listAliases(listLayers(), name)) {
+  if (direct.length > 0) return { readers: direct, through: undefined };
+  for (const alias of listAliases(listLayers(), name)) {
     const readers = listReaders(alias);
     if (readers.length > 0) return { readers, through: alias };
   }
-  return { readers: direct, through: undefined };
+  return { readers: [], through: undefined };
 }
 
 const maxAliases = 20;
 
-/** The variables whose templates read this one, directly or through each other. */
+/** The variables whose templates read `name`, directly or through each other. Secrets are not searched. */
 function listAliases(layers: readonly Layer[], name: string): readonly string[] {
   const names = new Set([name]);
-  for (const read of names)
+  // The loop also visits the names that it adds. `mayReadByName` is a quick test of a file's text.
+  for (const readName of names)
     for (const { vars } of layers)
-      if (names.size <= maxAliases && mayReadByName(read)(vars.source.text))
+      if (names.size <= maxAliases && mayReadByName(readName)(vars.source.text))
         for (const { key, value } of vars.entries)
-          if (!holdsSensitive(value) && readsByName(readsIn(value), read).length > 0)
+          if (!holdsSensitive(value) && readsByName(readsIn(value), readName).length > 0)
             names.add(key);
+  // The first name is the variable itself.
   return [...names].slice(1, maxAliases);
 }

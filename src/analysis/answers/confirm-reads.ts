@@ -1,7 +1,8 @@
 /**
- * Says which value of a variable wins at the tasks of one play that read it, for the hosts that do not certainly skip
- * them. `lint` finds values that seem to be overridden in the written files, and confirms them here before it reports
- * them.
+ * Says which definition of a variable wins at the tasks of one play that read it, for the hosts that may run these
+ * tasks.
+ * `lint` uses this to confirm what it suspects from the written files. If `port` in `group_vars` seems to be overridden
+ * by the `vars` of a play, the answers show whether any reading task still gets the value from `group_vars`.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { once } from '../../base/data/memo.js';
@@ -26,20 +27,26 @@ type WinnersInPlay = (
   hosts: readonly ResolvedHost[],
 ) => readonly Pick<Answer, 'places' | 'hosts' | 'winners'>[];
 
-/** `names` are the variables that will be asked about, as Ansible spells them. They share one view of each step. */
+/**
+ * Returns a function that answers for one variable. `names` are all variables that will be asked about, as Ansible
+ * spells them.
+ */
 export function askWinnersInPlay(
   plays: Plays,
   play: Play,
   names: readonly string[],
 ): WinnersInPlay {
+  // A *view* gives the maps of variables (`layers`) that hosts have at a task (`step`). All names share one.
   const sharedView = once(() => viewVariables(plays, names));
   const placeOf = createPlaceFinder(plays);
   return (key, hosts) => {
     const name = plays.nameInAnsible(key);
+    // A name that Ansible may set itself, such as `role_name`, needs a view of its own.
     const view = mayBeHidden(name) ? viewVariable(plays, key).view : sharedView();
     const findOrigin = createOriginFinder([key]);
-    const looks = listReadingHosts(plays, play, hosts, name).flatMap(([step, readers]) =>
-      view(step, readers).map(({ host, layers, playLayers, warnings }): Look => ({
+    // A *look* is what one host sees at one task. Values that only a run may set are left out, so each is `certain`.
+    const looks = listReadingHosts(plays, play, hosts, name).flatMap(([step, readingHosts]) =>
+      view(step, readingHosts).map(({ host, layers, playLayers, warnings }): Look => ({
         host,
         step,
         place: placeOf(step, host.host.name),

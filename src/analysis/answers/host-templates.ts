@@ -1,7 +1,10 @@
 /**
- * Evaluates the templates of a few hosts on request, for comparing these hosts with `explain --against`. It uses the
- * values of the inventory, or those of the named playbooks.
- * Loads late: only templates need it.
+ * Evaluates the templates in the variables of a few hosts, so that `explain --against` can compare their results:
+ * `url: "http://{{ inventory_hostname }}"` is written once, but differs between two hosts.
+ *
+ * Templates see the values of the inventory. If the user names playbooks, they are evaluated at the start of each play
+ * of the host instead, and a result is unknown if these plays disagree. A `Task` is one such place of evaluation.
+ * This module is loaded only once a template needs it.
  */
 import { listDistinct } from '../answer-model/agree.js';
 import type { Subject } from './ask-variable.js';
@@ -26,7 +29,7 @@ export interface HostTemplates {
   readonly listReads: (node: Node, path: Path) => readonly Read[];
 }
 
-/** `written` has the variables of each host of the subject. */
+/** `subject` has the inventory and the named playbooks. `written` has the unevaluated variables of each host. */
 export function openHostTemplates(
   subject: Subject,
   written: ReadonlyMap<ResolvedHost, ReadonlyMap<string, Node>>,
@@ -35,7 +38,7 @@ export function openHostTemplates(
     const opened = new Map<ResolvedHost, HostTemplates>();
     for (const [host, variables] of written) {
       const templates = toTemplates(listTasks(host));
-      // Only what is read before this function returns gets decrypted.
+      // `withTasks` decrypts only the secrets that this callback reads, so each variable is evaluated once here.
       for (const [name, node] of variables) templates.describe(node, [name]);
       opened.set(host, templates);
     }
@@ -55,7 +58,7 @@ const disputed: Evaluation = {
 };
 
 function toTemplates(tasks: readonly Task[]): HostTemplates {
-  /** The task that stands for all. Undefined if they get different results. */
+  /** A task whose result stands for those of all tasks. Undefined if they get different results. */
   const chooseTask = (node: Node, path: Path): Task | undefined => {
     if (tasks.length === 1) return tasks[0];
     const [first, second] = listDistinct(
@@ -81,6 +84,7 @@ function toTemplates(tasks: readonly Task[]): HostTemplates {
   };
 }
 
+/** What a value reads, and what the templates of those variables read in turn. Secrets are not followed. */
 function listAllReads({ evaluator, scope }: Task, node: Node, path: Path): readonly Read[] {
   const reads = [...listReads(evaluator, scope, { node, path })];
   const followed = new Map<TemplateScope, Set<Node>>();

@@ -1,6 +1,7 @@
 /**
- * Joins the answers about a variable on one host in which the same places give the same value, so that `explain` shows one
- * entry with all its plays and roles.
+ * Joins the answers about a variable on one host, so that `explain` shows each value once. An *answer* has a value, the
+ * lines that set it, and the plays and roles that see it (its `places`). If the plays `deploy` and `check` both get
+ * `port: 80` from the same line, their two answers become one with both places.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -10,7 +11,10 @@ import type { Answer, PlayPlace, PossibleValue } from '../answer-model/model.js'
 import { lastOfEach } from '../../base/data/distinct.js';
 import { keyOfSpan } from '../playbooks/model.js';
 
-/** A joined answer has no `result`, since each of its reads has its own. */
+/**
+ * A joined answer has no `result` of its templates, since that may differ between the tasks that read it. Each of its
+ * `reads` keeps its own.
+ */
 export function joinAnswers(answers: readonly Answer[]): readonly Answer[] {
   return Array.from(groupedBy(answers, ({ leaves }) => keyOfLeaves(leaves)).values(), (alike) => {
     const possible = alike.flatMap((answer) => answer.possible);
@@ -26,7 +30,7 @@ export function joinAnswers(answers: readonly Answer[]): readonly Answer[] {
   });
 }
 
-/** A role is listed only if the rest of its play is not. */
+/** Drops each place that an earlier one covers. A place without a role stands for the whole play. */
 function withoutCovered(places: readonly PlayPlace[]): readonly PlayPlace[] {
   const kept: PlayPlace[] = [];
   for (const place of places) {
@@ -38,7 +42,8 @@ function withoutCovered(places: readonly PlayPlace[]): readonly PlayPlace[] {
 }
 
 /**
- * Equal if the same places give the same value. The value counts too, since a task in a loop gives several from one place.
+ * A key that is equal if the same lines give the same value. The *leaves* of a value are its scalars and lists, at any
+ * depth of maps. The scalars are part of the key, since a task in a loop gives several values from one line.
  */
 export const keyOfLeaves = oncePerObject((leaves: readonly Leaf[]) =>
   [
@@ -47,6 +52,7 @@ export const keyOfLeaves = oncePerObject((leaves: readonly Leaf[]) =>
   ].join('\n'),
 );
 
+/** A key for the positions of the definitions that win each leaf. */
 export function keyOfWinners(leaves: readonly Leaf[]): string {
   return leaves.flatMap(({ winners }) => winners.map(({ span }) => keyOfSpan(span))).join('\n');
 }

@@ -1,9 +1,12 @@
 /**
- * A name that nothing visible sets counts as undefined in `is defined` and `default`. That is only an assumption if the host
- * also has a missing role or an unread file, which may set it. This file finds the tasks that rest on that assumption.
+ * Finds the tasks whose outcome rests on the assumption that a variable is undefined:
  *
- * The interpreter of plays gives the *doubts* of a task on a host: the list of the conditions that only a run decides, or
- * undefined if a condition is false.
+ *     - command: register-agent
+ *       when: token is defined
+ *
+ * If no readable file sets `token`, it counts as undefined in `is defined` and `default`, and the task as skipped. That
+ * is only an assumption if the host also has a missing role or an unread file (`hasUnread`), which may set it.
+ * A *step* is a task at one place in a play, and a *call* is what that task passes to its module on a host.
  */
 import { expectsUnset } from '../jinja/read-model.js';
 import { listReadsOfValue } from '../playbooks/task-reads.js';
@@ -32,7 +35,10 @@ export function isAssumedSkipped(catalog: Catalog, step: Step, host: string): bo
   );
 }
 
-/** The last step on the way to a task that the host gets to: the task itself, or an include that the host skips. */
+/**
+ * The *gate* of a task, where it is decided whether a host runs it: the task itself, or else the include around it that
+ * the host skips.
+ */
 export function findGate(catalog: Catalog, step: Step, host: string): TaskStep | undefined {
   if (step.task === undefined || !catalog.hasHost(host)) return undefined;
   const last = findLastReached(step, host);
@@ -41,12 +47,16 @@ export function findGate(catalog: Catalog, step: Step, host: string): TaskStep |
 
 /** The unset names that a skipped task reads in its conditions or its loop, if values for them could make it run. */
 export function listUnsetNames(catalog: Catalog, step: TaskStep, host: string): readonly string[] {
+  // Hosts that are alike share the result.
   return askShared({ step, host }, listUnsetNames, (asked) =>
     tryAnyValues(catalog, step, asked.host),
   );
 }
 
-/** Decides the task again, with an unknown value for each unset name, and collects the names that were asked for. */
+/**
+ * Decides a skipped task again, with an unknown value for each unset name, and lists the unset names that this reads.
+ * Empty if a condition is false whatever their values are.
+ */
 function tryAnyValues({ callsOf }: Catalog, step: TaskStep, host: string): readonly string[] {
   const unset = new Set<string>();
   const isUnset = (name: string): boolean =>
@@ -57,6 +67,7 @@ function tryAnyValues({ callsOf }: Catalog, step: TaskStep, host: string): reado
     for (const unsetName of names) unset.add(unsetName);
     return names.length === 0 ? undefined : unknownValue('input', step.node);
   };
+  // The *doubts* of a task are its conditions that only a run decides, or undefined if a condition is false.
   if (findTaskDoubts(step, host) === undefined) {
     const doubts = findDoubts(step, host, (name) => withAnyItem(step)(name) ?? withAnyValue(name));
     return doubts === undefined ? [] : [...unset];
@@ -75,8 +86,8 @@ export function assumesUndefined(call: Call, host: string): boolean {
 }
 
 /**
- * Whether a call has read an unset name with a guard such as `default`. Without a guard, the name gives a hole, so
- * nothing is assumed about it.
+ * Whether a call has read an unset name with a guard such as `default`. A read without a guard makes a part of the call
+ * unknown, so nothing is assumed about that name. `listOpenInputs` has what such unknown parts have read.
  */
 const readsUndefined = oncePerObject((call: Call): boolean => {
   const names = new Set([...(call.unset ?? [])].filter(isUsersName));
@@ -87,8 +98,8 @@ const readsUndefined = oncePerObject((call: Call): boolean => {
 });
 
 /**
- * The names that the `set_fact` of a variable tests. It keeps only the result of `enabled: "{{ token is defined }}"`,
- * so this reads `token` from its text.
+ * If a `set_fact` sets the variable, the names that its template tests, such as `token` for
+ * `enabled: "{{ token is defined }}"`. They are taken from the written text, since the variable has only the result.
  */
 function listTestedByFact(viewpoint: Viewpoint, name: string): readonly string[] {
   const fact = listPossibleLayers(viewpoint, name).findLast(({ kind }) => kind === 'set_fact');

@@ -1,7 +1,15 @@
 /**
- * Lists a run of a play as *stops*: the places at which a host may call something. A stop is a task, a role or file
- * that could not be read (a *gap*), or a time at which handlers run. `diff` pairs the stops of two revisions, and
- * compares the calls at each. The further questions that it asks about a stop are answered here too.
+ * Lists the *stops* of a play: the places at which a host may call a module. `diff` pairs the stops of two revisions,
+ * and compares the *calls* at each, which are the module and its evaluated arguments on one host.
+ *
+ *     roles: [mail]       # not installed: a stop for what could not be read (a *gap*)
+ *     tasks:
+ *       - command: sync   # a stop for the task
+ *     post_tasks: …       # before these, a stop for the time at which notified handlers run (a *flush*)
+ *
+ * Stops are made from *steps*, which are the tasks, the starts of the play and its roles and files, and the play's end.
+ * `listStops` and `listCallsAt` are the main functions. Those at the end answer the further questions of `diff` about a
+ * step, such as which handlers it notifies.
  */
 import { itemAt, addIfNew } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -61,7 +69,10 @@ export interface Stop {
   readonly missed?: GapWrite;
   /** True in a handler that never runs, because Ansible picks another one with its name. */
   readonly isReplaced?: boolean;
-  /** In a handler: the same step for the last use of its role, which stands for both if their calls are equal. */
+  /**
+   * In a handler of a role that the play uses several times: the same step in the last use of that role. If both make
+   * equal calls, only those of the counterpart are listed.
+   */
   readonly counterpart?: Step | undefined;
 }
 
@@ -69,21 +80,24 @@ export interface Stop {
 export function listStops(run: PlayRun): readonly Stop[] {
   // The gaps by the time of their step. Several steps may have one time, so a gap is removed once it has its stop.
   const gaps = new Map(indexGaps(run));
-  const flushes = new Set<Flush>();
+  const flushesWithStop = new Set<Flush>();
   const steps = listSteps(run.steps);
+  // `isListed` leaves out the roles of this tool, and the files that an include might load only because its name may be
+  // any at all.
   const listed = steps.filter(isListed);
-  // The steps of the handlers at the last flush, which has all handlers of the play.
-  const atEnd = listed.filter((step) => flushOf(step)?.isLast);
-  const replaced = listReplaced(atEnd, listed, run);
+  // `flushOf` gives the flush at which the step of a handler runs. The last flush has all handlers of the play.
+  const finalHandlerSteps = listed.filter((step) => flushOf(step)?.isLast);
+  const replaced = listReplaced(finalHandlerSteps, listed, run);
   const isReplaced = (step: Step): boolean => replaced.has(findHandler(step) ?? step);
-  const counterparts = findCounterparts(atEnd.filter((step) => !isReplaced(step)));
+  const counterparts = findCounterparts(finalHandlerSteps.filter((step) => !isReplaced(step)));
   return listed.flatMap((step): readonly Stop[] => {
     const flush = flushOf(step);
-    // An earlier flush is one stop, unless it has a `meta` task that stands for it.
+    // An earlier flush is one stop for all its handlers. It needs none if a `meta: flush_handlers` task stands for it.
     if (flush?.isLast === false)
-      return flush.meta === undefined && addIfNew(flushes, flush)
+      return flush.meta === undefined && addIfNew(flushesWithStop, flush)
         ? [{ kind: 'flush', step: itemAt(steps, 0) }]
         : [];
+    // `listLongPlay` gives a gap at the end of a play that has too many tasks to follow.
     const missedHere = [
       ...(gaps.get(step.time) ?? []),
       ...listLongPlay(step, steps).map(({ gap }) => ({ gap, step, isMetBy: () => true })),
@@ -105,27 +119,33 @@ export function listStops(run: PlayRun): readonly Stop[] {
  * The handlers that never run although a task notifies their name, because Ansible always picks another with that name.
  */
 function listReplaced(
-  atEnd: readonly Step[],
+  finalHandlerSteps: readonly Step[],
   steps: readonly Step[],
   run: PlayRun,
 ): ReadonlySet<Step> {
-  const handlers = atEnd.filter((step) => findHandler(step) === step);
+  const handlers = finalHandlerSteps.filter((step) => findHandler(step) === step);
   // The handlers that share their name with another.
   const rivals = [...groupedBy(handlers, writtenName).values()].filter(({ length }) => length > 1);
   if (rivals.length === 0) return new Set();
-  // The earliest notification of a name may reach the most handlers.
-  const earliest = new Map(
+  // Maps each notified name to the time of its earliest notification, which may reach the most handlers.
+  const firstNotified = new Map(
     steps.toReversed().flatMap((step) => listNotified(step).map((name) => [name, step.time])),
   );
   // What could not be read may notify any topic.
-  if (run.gaps.length > 0) for (const topic of handlers.flatMap(listTopics)) earliest.set(topic, 0);
+  if (run.gaps.length > 0)
+    for (const topic of handlers.flatMap(listTopics)) firstNotified.set(topic, 0);
+  // `pick` gives the handlers that Ansible may choose for a name at a time.
   const pick = createPicker(handlers, { nameOf: writtenName, isLoaded: isAlwaysLoaded });
-  const picked = new Set([...earliest].flatMap(([name, time]) => [...pick(name, time).keys()]));
-  const names = [...earliest.keys()];
+  const picked = new Set(
+    [...firstNotified].flatMap(([name, time]) => [...pick(name, time).keys()]),
+  );
+  const notifiedNames = [...firstNotified.keys()];
   return new Set(
     rivals
       .flat()
-      .filter((handler) => !picked.has(handler) && isNamed(handler, writtenName(handler), names)),
+      .filter(
+        (handler) => !picked.has(handler) && isNamed(handler, writtenName(handler), notifiedNames),
+      ),
   );
 }
 
@@ -144,9 +164,11 @@ export function listCallsAt(
     );
   if (isReplaced === true || !catalog.hasHost(host) || !mayReach(step, host)) return [];
   if (kind === 'flush') return [flushAt(step)];
+  // `askShared` gives hosts that are alike the same call.
   const toGapCall = ({ gap }: { readonly gap: Gap }): Call =>
     askShared({ step, host }, gap, (asked) => makeGapCall(catalog.openJob(step, asked.host), gap));
   if (missed) return mayMeetGap(missed, host) ? [toGapCall(missed)] : [];
+  // An entry is a call, the reason why the task is skipped, or something `unknown` that could not be read.
   const entries = catalog.callsOf(step)(host);
   // A handler is dropped if the same handler in the last use of its role makes the same calls.
   if (counterpart && entries.length > 0 && isCoveredBy(entries, catalog.callsOf(counterpart)(host)))
@@ -192,13 +214,14 @@ function makeGapCall(job: StepJob, gap: Gap): Call {
   const evaluate = (): Partial<Call> => {
     const scope = job.openScope();
     const { read } = openArguments(job, scope);
+    // The conditions that only a run decides: those around the step, and the `when` of the role's entry.
     const doubts = [
       ...describeDoubts(job, findDoubts(step, host) ?? []),
       ...itemsAt(entry, 'when').map((node) => fromWhen(node, step)),
     ];
     const conditions: OpenCondition[] = doubts.flatMap((doubt) => {
-      // The verdict is a boolean, or else the inputs of the condition. A false one stays, since the missing code may set
-      // the variables that it tests.
+      // The verdict is a boolean, or else the *inputs* of the condition: the values on which it depends, which `diff`
+      // compares. A false condition stays, since the missing code may set the variables that it tests.
       const verdict = doubt.when ? scopes.decide(scope, doubt.when.node) : [];
       return verdict === true ? [] : { ...doubt, inputs: verdict || [decisive('', doubt.written)] };
     });
@@ -210,6 +233,7 @@ function makeGapCall(job: StepJob, gap: Gap): Call {
     return { args, keywords: readKeywords(withEntry as TaskStep, read), conditions };
   };
   // The text of the unread file, and that of the task, are inputs too, so that `diff` sees an edit of either.
+  // `decisive` makes an input of a text, and `anything` says that the unread code may read any variable.
   const ofFile =
     step.path === undefined
       ? []

@@ -1,6 +1,11 @@
 /**
- * Finds the inventories that the *operands* of a command stand for: the files and folders on its command line, and the values
- * of `-i`. With `--recursive`, a folder stands for all inventories below it. Each inventory becomes a `Member`.
+ * Finds the inventories that the *operands* of a command stand for: the files and folders on its command line, and the
+ * values of `-i`. With `--recursive`, a folder stands for all inventories below it, so `envs` may give
+ * `envs/prod/inventory.yaml` and `envs/lab/hosts.ini`.
+ *
+ * Each inventory becomes a `Member`. A *typed* inventory has this tool's format, and its member has a `path`. An
+ * *ordinary* one has Ansible's formats and no `path`. The `environment` of a member lists the sources that Ansible
+ * reads.
  */
 import { resolve } from 'node:path';
 import type { Analysis } from '../analysis.js';
@@ -24,15 +29,11 @@ export interface Operands extends Pick<Targets, 'operands' | 'flagCount' | 'isRe
   readonly locate: (operand: string) => Result<string, Diagnostic>;
   /** True if the command also works on ordinary inventories. */
   readonly takesOrdinary?: boolean;
-  /** Without a password, an encrypted `inventory.yaml` counts as ours. */
+  /** Without a password, an encrypted `inventory.yaml` counts as typed. */
   readonly hasPassword?: boolean;
 }
 
-/**
- * The result may have repeats. There is one error for each operand that leads to no inventory.
- * Only the member for a *typed* inventory, which has this tool's format, has a `path`. The others are *ordinary*: their
- * sources have Ansible's formats.
- */
+/** The result may have repeats. There is one error for each operand that leads to no inventory. */
 export function expandOperands(analysis: Analysis, request: Operands): Outcome<readonly Member[]> {
   const { system } = analysis.files;
   const expansions = request.operands.map((operand, index): Expansion => {
@@ -43,6 +44,7 @@ export function expandOperands(analysis: Analysis, request: Operands): Outcome<r
         : expandName(system, operand, request);
     return { ...outcome, path, isFlag: index < (request.flagCount ?? 0) };
   });
+  // Several operands may be the sources of one ordinary inventory.
   const merged = mergeNamed(system, expansions);
   const members = markRequired(analysis.files, merged);
   return {
@@ -89,36 +91,41 @@ function leaveLockedToAnsible(system: System, members: readonly Member[]): reado
 type Contents = Pick<Expansion, 'members' | 'diagnostics'>;
 
 /**
- * Searches a folder for inventories. If the search finds none, the folder may be a source itself, such as one with only the
- * file of a plugin and no playbook. In the working directory, the inventory that a command would take without `--recursive`
- * counts too, unless the search has found a typed one.
+ * Searches a folder for inventories, and may add a fallback that the search does not find:
+ * - In the working directory, that is the inventory which a command takes without `--recursive`. It is left out if the
+ *   search has found a typed one.
+ * - Any other folder may be a source itself, such as one with only the file of a plugin. It is tried if the search has
+ *   found no inventory with written hosts, unless the folder is a project with inventories and a playbook.
  */
 function expandFolder(analysis: Analysis, folder: string, request: Operands): Contents {
   const { system } = analysis.files;
-  const all = search(analysis, folder, request);
-  // An environment is only dynamic if it has nothing but scripts and the files of plugins.
-  const withHosts = all.filter(({ environment }) => environment.isOnlyDynamic !== true);
-  const isHere = folder === runFolder(system);
-  const isProject = !isHere && all.length > 0 && holdsPlaybook(system, folder);
-  const mayHaveDefault = isHere
-    ? withHosts.every(({ path }) => path === undefined)
-    : !isProject && withHosts.length === 0;
-  const fallback = mayHaveDefault
-    ? findOrdinary(system, isHere ? [] : [folder], request)
+  const discovered = search(analysis, folder, request);
+  // `isOnlyDynamic` marks an inventory that has nothing but scripts and the files of plugins.
+  const withWrittenHosts = discovered.filter(
+    ({ environment }) => environment.isOnlyDynamic !== true,
+  );
+  const isWorkingDirectory = folder === runFolder(system);
+  const isProject = !isWorkingDirectory && discovered.length > 0 && holdsPlaybook(system, folder);
+  const triesFallback = isWorkingDirectory
+    ? withWrittenHosts.every(({ path }) => path === undefined)
+    : !isProject && withWrittenHosts.length === 0;
+  const fallback = triesFallback
+    ? findOrdinary(system, isWorkingDirectory ? [] : [folder], request)
     : undefined;
-  const added = fallback && isNew(fallback, withHosts) ? [fallback] : [];
-  // A dynamic environment is dropped if the added inventory covers it, and is optional if there is any other.
-  const isOptional = withHosts.length + added.length > 0;
-  const searched = all.flatMap((member) => {
+  const fallbacks = fallback && hasNewSource(fallback, withWrittenHosts) ? [fallback] : [];
+  // A dynamic inventory is dropped if the fallback covers its sources. It is optional if there is a fallback, or an
+  // inventory with written hosts.
+  const isOptional = withWrittenHosts.length + fallbacks.length > 0;
+  const kept = discovered.flatMap((member) => {
     if (member.environment.isOnlyDynamic !== true) return member;
-    return isNew(member, added) ? { ...member, isOptional } : [];
+    return hasNewSource(member, fallbacks) ? { ...member, isOptional } : [];
   });
-  const chosen = [...searched, ...added];
-  return { members: chosen, diagnostics: chosen.length > 0 ? [] : [reportEmpty(system, folder)] };
+  const members = [...kept, ...fallbacks];
+  return { members, diagnostics: members.length > 0 ? [] : [reportEmpty(system, folder)] };
 }
 
 /** Whether a member has a source that overlaps with none of the sources of `others`. */
-function isNew({ environment }: Member, others: readonly Member[]): boolean {
+function hasNewSource({ environment }: Member, others: readonly Member[]): boolean {
   const sources = others.flatMap((other) => other.environment.sources);
   return environment.sources.some(
     (source) => !sources.some((other) => isWithin(other, source) || isWithin(source, other)),
@@ -134,21 +141,24 @@ function search(
   const { files } = analysis;
   const { system } = files;
   const environments = analysis.listEnvironments(folder);
-  const searched = new Set(listUnignored(files, folder));
+  const pathsInFolder = new Set(listUnignored(files, folder));
   const typed = environments.flatMap((environment) =>
     environment.typed.map((path) => typedMember(system, path, environment)),
   );
-  const inside = typed.filter(({ path = '' }) => searched.has(path));
+  const typedInFolder = typed.filter(({ path = '' }) => pathsInFolder.has(path));
   const ordinary = environments
     .filter((environment) => takesOrdinary && environment.typed.length === 0)
     .map((environment) => ordinaryMember(system, environment, typed.length > 0));
   const placeOf = ({ path, environment }: Member): string => path ?? environment.sources[0] ?? '';
-  return [...(inside.length > 0 ? inside : typed), ...ordinary].sort((a, b) =>
+  return [...(typedInFolder.length > 0 ? typedInFolder : typed), ...ordinary].sort((a, b) =>
     byCodePoint(placeOf(a), placeOf(b)),
   );
 }
 
-/** The sources in Ansible's formats that a command for a single inventory would take, with `files` as the values of `-i`. */
+/**
+ * The ordinary inventory that a command for a single inventory would take, with `files` as the values of `-i`.
+ * Undefined if it would take a typed one, or none.
+ */
 function findOrdinary(
   system: System,
   files: readonly string[],
@@ -161,6 +171,7 @@ function findOrdinary(
     : undefined;
 }
 
+/** The one inventory of an operand that is not searched. */
 function expandName(system: System, operand: string, request: Operands): Contents {
   const ordinary = findOrdinary(system, [operand], request);
   if (ordinary !== undefined) return { members: [ordinary], diagnostics: [] };

@@ -1,4 +1,7 @@
-/** Which terms of a host pattern, such as `web:&eu:!old[0]`, name a group. */
+/**
+ * Finds the terms of a host pattern that name a group. The pattern `web*:&eu:!old[0]` has the terms `web*`, `eu` and
+ * `old`, and the first of them names the group `webservers`.
+ */
 import type { Span, Spanned } from '../../base/source/source.js';
 import { wordSpan } from '../../base/source/word-span.js';
 import { regexMatcher } from '../../formats/jinja/expressions.js';
@@ -7,14 +10,17 @@ import { splitPattern } from '../../inventory/patterns/split-pattern.js';
 import { readTerm, splitSubscript } from '../../inventory/patterns/terms.js';
 import { nowhere } from '../../base/source/source.js';
 
-/** The terms without their signs and subscripts. */
+/** The terms of a pattern, without the signs `&` and `!`, and without subscripts such as `[0]`. */
 export function splitTerms(value: string): readonly string[] {
   return splitPattern({ value, span: nowhere }).map(
     (part) => splitSubscript(readTerm(part).value).expression,
   );
 }
 
-/** `names` are the names of one group. A lone `*` names no group in particular. */
+/**
+ * The places of the terms in `text` that fit one of `names`, which are the names of one group. A lone `*` does not
+ * count, since it names no group in particular.
+ */
 export function matchTerms(
   text: Spanned<string>,
   names: readonly string[],
@@ -28,6 +34,7 @@ export function matchTerms(
     });
 }
 
+/** A term is a glob, or a regular expression if it starts with `~`. One that cannot be compiled fits nothing. */
 function fits(term: string, name: string): boolean {
   if (!term.startsWith('~')) return compileGlob(term)(name);
   const matcher = regexMatcher(term.slice(1), 'match');

@@ -1,6 +1,10 @@
 /**
  * Computes the content of one file on a host: a template that is rendered, a file that is copied, or the `content`
  * argument of `copy`. If that fails, this also words the reason, without quoting any value.
+ *
+ * A content is a list of *segments*: fixed text, values, and *holes* for what only a run knows. So the template
+ * `{{ port }} on {{ ansible_fqdn }}` may give `80 on ⟦ansible_fqdn⟧`. The *inputs* of a hole or a failure are the
+ * values and files on which it depends. `diff` compares these where it cannot compare text.
  */
 import { relativePath } from '../../base/source/relative-path.js';
 import type { Span } from '../../base/source/source.js';
@@ -40,7 +44,9 @@ export function renderTemplateAt(
   options?: TemplateOptions,
 ): Content {
   const content = renderer.sources.read(path);
+  // A template that cannot be read is one hole, which may depend on any variable.
   if (content.unknown) return copyFile(renderer, path, [anything]);
+  // An `{% include %}` in the template also searches the template's folder.
   renderer.sources.enter(path);
   return renderTemplate(renderer, scope, { name: path, text: content.text, options });
 }
@@ -71,12 +77,14 @@ export function renderContentArgument(
   const { engine } = renderer;
   if (node.kind === 'string' && !isSensitive(node))
     return toContent(renderer, scope, node.value, () => engine.renderText(scope, node.value));
+  // Any other value, and a secret, is passed to `givenTemplate`, a fixed template that only prints it.
   return toContent(renderer, scope, givenTemplate, () => {
     const result = engine.renderText(
       scope,
       givenTemplate,
       engine.convert(node, ['content'], scope),
     );
+    // Only a failure has a `kind`. The segments are labelled `content`, and not with the code of the fixed template.
     return 'kind' in result
       ? result
       : result.map((part) => ('written' in part ? { ...part, written: 'content' } : part));
@@ -87,6 +95,7 @@ export function renderContentArgument(
 export function nameOf(segments: readonly Segment[], mark = inBrackets): string {
   const show = (segment: Segment): string => {
     if (segment.kind === 'text') return segment.text;
+    // An `open` segment has branches between which only a run chooses. It is shown by the code of the first.
     if (segment.kind === 'open') return mark(segment.branches[0]?.written ?? '');
     return segment.kind === 'value' && !holdsSecret(segment.inputs)
       ? segment.text
@@ -96,8 +105,8 @@ export function nameOf(segments: readonly Segment[], mark = inBrackets): string 
 }
 
 /**
- * Runs `render`, which gives the segments of the template `text` or else a failure with a `kind`. A construct that we do
- * not support gives a content that is not rendered, and any other failure one that fails.
+ * Runs `render`, which gives the segments of the template `text`, or else a failure, which has a `kind`. A construct
+ * that this tool does not support gives a content of the kind `not rendered`. Any other failure gives `fails`.
  */
 function toContent(
   renderer: Renderer,
@@ -116,25 +125,29 @@ function toContent(
     const reason = result.isSafeToShow ? result.message : problemsByKind.unsupported;
     return notRendered(span ? `${lineOf(span)}: ${reason}` : reason, inputs);
   }
-  // A second attempt, in which undefined names are holes, finds all of these names.
+  // Rendering stops at the first undefined name. A second attempt, in which such names are holes, lists all of them in
+  // `excused`.
   const lacksName = result.kind === 'undefined' || result.missingName !== undefined;
-  const lenient = lacksName ? engine.leniently(() => engine.observe(render)) : undefined;
+  const secondAttempt = lacksName ? engine.leniently(() => engine.observe(render)) : undefined;
   const failure = {
     kind: 'fails',
     message: describeFailure(renderer, result),
     span,
     inputs,
-    missingNames: [...(lenient?.excused ?? [])].filter((name) =>
+    missingNames: [...(secondAttempt?.excused ?? [])].filter((name) =>
       isSpelledOut(engine, name, text + failingText),
     ),
     isLimited: result.kind === 'limit',
   } as const;
   // If the second attempt succeeds, the undefined names are the only problem, and its text is kept with the failure.
-  if (result.kind !== 'undefined' || lenient === undefined || 'kind' in lenient.result)
+  if (result.kind !== 'undefined' || secondAttempt === undefined || 'kind' in secondAttempt.result)
     return failure;
   return {
     ...failure,
-    withHoles: { names: lenient.excused, content: toText(lenient.result, lenient.notes) },
+    withHoles: {
+      names: secondAttempt.excused,
+      content: toText(secondAttempt.result, secondAttempt.notes),
+    },
   };
 }
 
@@ -163,9 +176,10 @@ export function describeFailure(
     if (isGoAt(text, offset)) return 'syntax error: this looks like a Go template, not Jinja';
     return `syntax error: ${isInCode(text, offset) ? message : withoutQuotedWords(message)}`;
   }
-  // As in "'dict object' has no attribute 'port'".
+  // Captures `port` in "'dict object' has no attribute 'port'".
   const key = /has no attribute '([\w-]+)'$/.exec(message)?.[1];
-  // `subject` is the undefined variable. `nameCulprit` gives the start of the sentence, such as "in `port + 1`, ".
+  // `isSafeToShow` says that the engine's message quotes no value, and `subject` is the undefined variable, if any.
+  // `nameCulprit` gives the start of the sentence, such as "in `port + 1`, ".
   if (isSafeToShow && subject === undefined) {
     const needsNoCode = kind === 'unsupported' || (key ?? missingName) !== undefined;
     return needsNoCode ? message : nameCulprit(engine, failure) + (problem ?? message);

@@ -1,6 +1,8 @@
 /**
- * Renders the files that the services of a typed inventory write on a host: their configs, and the unit files and
- * drop-ins of systemd. They need no playbook, so their templates see the variables of an empty play.
+ * Renders the files that the services of a typed inventory write on a host: the configuration files that a service
+ * declares, such as `/etc/app/app.conf`, and the unit files and drop-ins of systemd. Each of these is a `Config`.
+ * `placeConfigs` says where they go, and `openConfigWriter` gives their content. No playbook is involved, so their
+ * templates see the variables that a host has at the end of an empty play.
  */
 import { dirname, resolve } from 'node:path';
 import { nowhere } from '../../base/source/source.js';
@@ -30,8 +32,9 @@ import { askShared } from './ask-shared.js';
 import { resolveDeclared } from '../playbooks/model.js';
 
 interface ConfigWriter {
-  /** The step whose variables the templates of services see. */
+  /** The end of the empty play, whose variables the templates see. */
   readonly step: Step;
+  /** The file as the host would get it. Nothing is written to a disk. */
   readonly write: (placed: PlacedConfig, host: string) => FileWrite;
 }
 
@@ -45,10 +48,11 @@ export function openConfigWriter(
   const { playbookFolder } = inventory.readSettings(undefined);
   const { project } = interpreter;
   const folder = project.openFolder(playbookFolder ?? inventoryFolder);
-  const play = { name: undefined, node: mapAt(nowhere, []), folder, importVars: [] };
-  const step = endOf(planForAnyHost(interpreter, play).run());
+  const emptyPlay = { name: undefined, node: mapAt(nowhere, []), folder, importVars: [] };
+  const step = endOf(planForAnyHost(interpreter, emptyPlay).run());
   const engine = engineOf(step.run);
   const write = (placed: PlacedConfig, viewpoint: Viewpoint): FileWrite => {
+    // `locate` finds the files that the template includes or looks up.
     const { template = { file: undefined, source: placed.config.source } } = placed.config;
     const locate = (_subfolder: string, name: string): string | undefined =>
       listIncludeFolders(template, { inventoryFolder, playbookFolder })
@@ -60,6 +64,7 @@ export function openConfigWriter(
   };
   return {
     step,
+    // Hosts that are alike share the result.
     write: (placed, host) =>
       askShared({ step, host }, placed.config, (viewpoint) => write(placed, viewpoint)),
   };
@@ -109,6 +114,7 @@ function writeConfig(
   const { source } = placed;
   const render = (): Content => {
     const scope = scopes.open(viewpoint);
+    // The content is a literal text or a template in the inventory itself, or else a file to copy or to render.
     const { inline, isLiteral } = config.template ?? {};
     if (inline !== undefined && isLiteral)
       return { kind: 'copy', segments: [{ kind: 'text', text: inline.value }] };

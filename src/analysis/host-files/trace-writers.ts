@@ -1,14 +1,18 @@
 /**
- * Works out what a variable depends on whose value only a run decides, so that `diff` can tell whether it may have
+ * Works out what a variable depends on if only a run decides its value, so that `diff` can tell whether it may have
  * changed.
  *
  *     - command: cat {{ path }}
  *       register: out
  *       when: enabled
  *
- * The *trace* of `out` is a list of inputs: the module `command`, its argument, the value of `path`, and the condition.
- * In general, it has the written values and the tasks that may set the variable, in order, each with its conditions.
- * `decisive(label, text)` makes one input, of which only the text is compared.
+ * The *trace* of `out` is a nested list of *inputs*: the module `command`, its argument, the value of `path`, and the
+ * condition. In general, it has the written values and the tasks that may set the variable, in order, each with its
+ * conditions. `decisive(label, text)` makes one input, of which only the text is compared. The input `anything` says
+ * that the value may depend on more than is listed.
+ *
+ * The main functions are `traceVariable` and `traceTask`. A `Viewpoint` is a host at a *step*, which is a task at one
+ * place in a play.
  */
 import { basename } from 'node:path';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -52,10 +56,11 @@ import { askShared } from './ask-shared.js';
 import { findSameStep } from '../plays/repeated-runs.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 
+/** What the functions of this file need from the evaluator of templates. */
 export interface Tracer {
   /** The scope of a step on a host. `locals` beat all variables. */
   readonly open: (viewpoint: Viewpoint, locals?: ReadonlyMap<string, Raw>) => TemplateScope;
-  /** Converts a value that the interpreter of plays does not know whole. If no part of it is known, it is one hole. */
+  /** Converts a value that only a run knows in full. If no part of it is known, the result is one unknown value. */
   readonly readUndecided: (viewpoint: Viewpoint, name: string, value: Value) => Raw;
   /** The trace of a written value, with all that its templates read. `name` only labels it. */
   readonly traceValue: (scope: TemplateScope, name: string, node: Node) => Inputs;
@@ -82,6 +87,38 @@ export function listProducers(reader: Step, inputs: Inputs): readonly Step[] {
   );
 }
 
+/**
+ * The trace of a variable: its written values from the last one that certainly applies, the tasks that may set it, and
+ * the loops around the task that bind it.
+ */
+export function traceVariable(tracer: Tracer, viewpoint: Viewpoint, name: string): Inputs {
+  const { step, host } = viewpoint;
+  // A *layer* is one map of variables. Those of plays and roles rank below or above those of the inventory.
+  const { below, above } = listLayers(step, host, [name]).possible;
+  const layers = [...below, ...askView(viewpoint, (view) => view.listLayers(name)), ...above];
+  // The last layer that certainly replaces the variable. The layers below it cannot affect the value.
+  const winnerIndex = layers.findLastIndex(
+    ({ condition, hidesLower, vars, combines }) =>
+      vars.entries.length > 0 &&
+      (hidesLower === true || (condition === undefined && combines !== 'merge')),
+  );
+  // The includes around the task whose loop variable has this name.
+  const loops = listChain(step)
+    .slice(0, -1)
+    .filter(({ task }) => task && listLoopNames(task).includes(name));
+  return [
+    ...layers
+      .slice(Math.max(winnerIndex, 0))
+      .map((layer) => traceLayer(tracer, viewpoint, name, layer)),
+    ...traceWrites(tracer, viewpoint, name),
+    ...loops.map((loop) => tracer.traceTask({ step: loop, host })),
+    // A task may set a variable whose name it computes.
+    layers.length === 0 && mayBeComputed(step, name)
+      ? [anything, listComputingTasks(step).map((node) => decisive('', keyOfValue(node)))]
+      : [],
+  ];
+}
+
 /** The keywords that can change what a task gives. */
 const resultChangingKeywords = [
   'delegate_to',
@@ -99,21 +136,25 @@ const resultChangingKeywords = [
 export function traceTask(tracer: Tracer, viewpoint: Viewpoint, fact: string | undefined): Inputs {
   const { step } = viewpoint;
   if (step.task === undefined) return [];
+  // A `set_fact` that makes a variable of each key of a map is traced key by key.
   const mapLoop = findMapLoop(step, viewpoint.host);
   if (fact !== undefined && mapLoop?.keys.has(fact) === true)
     return traceKey(tracer, viewpoint, mapLoop, fact);
   const { node, action } = step.task;
   const { module, entries, freeForm } = readCall(node);
   const assignment = action === 'set_fact' ? findAssignment(viewpoint, entries, fact) : undefined;
-  // `cmd` and `file` are the same as the free form, so these keys do not count.
+  // An empty key keeps the name of an argument out of the trace. `cmd` and `file` get one, since they mean the same as
+  // the free form.
   const args = assignment
     ? [{ ...assignment, key: '' }]
     : entries.map((entry) => (/^(?:cmd|file)$/.test(entry.key) ? { ...entry, key: '' } : entry));
   const loop = findLoop(step.task);
+  // False for a task that only sets variables or groups, or includes others.
   const runsModule = isWork(step);
   const parts = [
     { key: '', value: freeForm },
     ...args.toSorted((left, right) => byCodePoint(left.key, right.key)),
+    // `with_items` counts as `loop`.
     { key: loop?.key.replace('with_items', 'loop') ?? '', value: loop?.value },
     ...(runsModule ? resultChangingKeywords : []).map((key) => ({
       key,
@@ -125,15 +166,19 @@ export function traceTask(tracer: Tracer, viewpoint: Viewpoint, fact: string | u
   const tracePart = (key: string, value: Node): Inputs =>
     traceSearch(tracer, viewpoint, value) ??
     trace(assignment?.key ?? '', runsModule ? withPlainSpelling(value, key) : value);
-  // The first input names the module. Its number tells equal calls apart, whose results may differ.
+  // The first input has the short name of the module. A number tells equal calls apart, whose results may differ.
   const start = decisive('', `${module.replace(/^.*\./, '')} ${countEarlierRepeats(step)}`);
   if (runsModule) producers.set(start, step);
   // With `register: {code: _task.result.rc}`, an expression gives the variable its value.
-  const code = textOf(listRegistered(node).find(({ name }) => name === fact)?.expression);
+  const registeredExpression = textOf(
+    listRegistered(node).find(({ name }) => name === fact)?.expression,
+  );
   return [
     start,
     ...parts.map(({ key, value }) => (value ? [decisive('', key), tracePart(key, value)] : [])),
-    code === undefined ? [] : trace(fact ?? '', templateAt(node, `{{ ${code} }}`)),
+    registeredExpression === undefined
+      ? []
+      : trace(fact ?? '', templateAt(node, `{{ ${registeredExpression} }}`)),
     ...traceConditions(tracer, viewpoint),
   ];
 }
@@ -200,16 +245,16 @@ export function countEarlierRepeats(step: Step): number {
 }
 
 const indexRepeats = oncePerObject(({ steps }: PlayRun): ReadonlyMap<Step, number> => {
-  // The tasks with `register`, grouped by the file or play that has them. Each then gets its index among the equal calls.
-  const files = groupedBy(steps, ({ task, parent }) => nodeAt(task?.node, 'register') && parent);
+  // The tasks with `register`, grouped by the file or play that has them. All other steps share the key `undefined`.
+  const byFile = groupedBy(steps, ({ task, parent }) => nodeAt(task?.node, 'register') && parent);
   const textOfCall = ({ task }: Step): string => {
     const call = task && findModule(task.node);
     return call ? call.key.replace(/^.*\./, '') + keyOfValue(call.value) : '';
   };
-  const repeats = [...files.values()].flatMap((inFile) => [
+  const equalCalls = [...byFile.values()].flatMap((inFile) => [
     ...groupedBy(inFile, textOfCall).values(),
   ]);
-  return new Map(repeats.flatMap((alike) => alike.map((step, index) => [step, index] as const)));
+  return new Map(equalCalls.flatMap((alike) => alike.map((step, index) => [step, index] as const)));
 });
 
 /** Gives an argument one spelling. To a module, `yes` and `true` are the same, and so are `80` and `"80"`. */
@@ -228,7 +273,10 @@ export function spellingOf(text: string): string {
   return /^(?:no|false|off)$/i.test(text) ? 'false' : text;
 }
 
-/** The trace of the open conditions of a task, and of the includes around it. */
+/**
+ * The trace of the conditions that only a run decides (the *doubts*), of a task and of the includes around it. A task
+ * that the host certainly skips has the single input `skipped`.
+ */
 function traceConditions(tracer: Tracer, viewpoint: Viewpoint): Inputs {
   const { step, host } = viewpoint;
   // This is cached, since each later task that reads what the task sets asks again.
@@ -237,7 +285,8 @@ function traceConditions(tracer: Tracer, viewpoint: Viewpoint): Inputs {
   );
   if (doubts === undefined) return [decisive('', 'skipped')];
   return describeDoubts(viewpoint, doubts).flatMap(({ written, when, include }): Inputs => {
-    // A doubt that is no `when` counts by its words, and by the include that may lead elsewhere.
+    // A doubt that is no `when`, such as whether a handler is notified, counts by its description. If the doubt is
+    // which file an include chooses, that include counts too.
     if (when === undefined)
       return [decisive('', written), include ? tracer.traceTask({ step: include, host }) : []];
     // The verdict is a boolean, or else the trace of the condition.
@@ -251,37 +300,8 @@ function traceConditions(tracer: Tracer, viewpoint: Viewpoint): Inputs {
 export const maxRunners = 4;
 
 /**
- * The trace of a variable: its written values from the last one that certainly applies, the tasks that may set it, and
- * the loops around the task that bind it.
- */
-export function traceVariable(tracer: Tracer, viewpoint: Viewpoint, name: string): Inputs {
-  const { step, host } = viewpoint;
-  // A *layer* is one map of variables. Those of plays and roles rank below or above those of the inventory.
-  const { below, above } = listLayers(step, host, [name]).possible;
-  const layers = [...below, ...askView(viewpoint, (view) => view.listLayers(name)), ...above];
-  // The last layer that certainly replaces the variable. The layers below it cannot affect the value.
-  const winner = layers.findLastIndex(
-    ({ condition, hidesLower, vars, combines }) =>
-      vars.entries.length > 0 &&
-      (hidesLower === true || (condition === undefined && combines !== 'merge')),
-  );
-  const loops = listChain(step)
-    .slice(0, -1)
-    .filter(({ task }) => task && listLoopNames(task).includes(name));
-  return [
-    ...layers.slice(Math.max(winner, 0)).map((layer) => traceLayer(tracer, viewpoint, name, layer)),
-    ...traceWrites(tracer, viewpoint, name),
-    ...loops.map((loop) => tracer.traceTask({ step: loop, host })),
-    // A task may set a variable whose name it computes.
-    layers.length === 0 && mayBeComputed(step, name)
-      ? [anything, listComputingTasks(step).map((node) => decisive('', keyOfValue(node)))]
-      : [],
-  ];
-}
-
-/**
- * The traces of the tasks that may have set a variable, the earliest first. If each reads the one before it, as when a
- * loop builds a list, that one is then traced already.
+ * The traces of the tasks that may have set a variable, the earliest first. In this order, a task that reads what the
+ * one before it has set, as when a loop builds a list, finds that one traced already.
  */
 function traceWrites(tracer: Tracer, viewpoint: Viewpoint, name: string): Inputs {
   const { step, host } = viewpoint;
@@ -289,7 +309,8 @@ function traceWrites(tracer: Tracer, viewpoint: Viewpoint, name: string): Inputs
     .toReversed()
     .map(({ step: writer, isShared }) => {
       if (!isShared) return tracer.traceTask({ step: writer, host }, name);
-      // One host runs the task for all, so the trace is that of each host which may do so.
+      // One host runs the task for all, so the trace is that of each host which may do so. `apart` tells the cache that
+      // these questions are not about the current host.
       return step.run.interpreter.sharing.apart(() => {
         const { hosts } = findFirstHosts(writer);
         const traces = hosts
@@ -311,16 +332,16 @@ function traceLayer(tracer: Tracer, viewpoint: Viewpoint, name: string, layer: P
       ? mapsOf(nodeAt(viewpoint.step.play.node, kind)).filter(({ start }) => start === vars.start)
       : [];
   // The keys of a prompt, such as `default` and `encrypt`, count. Its question does not.
-  const settings = prompts.flatMap(({ entries }) =>
+  const promptSettings = prompts.flatMap(({ entries }) =>
     entries.flatMap(({ key, value }) => (key === 'prompt' ? [] : value)),
   );
   const nodes = [
     written ?? [],
-    settings,
+    promptSettings,
     // With `include_vars: {name: x}`, these whole files may be the value of `x`.
     nestedPaths.flatMap((path) => files.parseIf(path).root ?? []),
   ].flat();
-  // If a fact chooses among groups, or among files such as `Debian.yml`, their names count too.
+  // If a run chooses among files such as `Debian.yml`, or among groups, the name of the chosen one counts too.
   const isChosen = condition !== undefined && /^(?:include_vars|vars_files|host)$/.test(kind);
   return [
     written === undefined || written.kind === 'unknown' ? decisive('', name) : [],
@@ -328,10 +349,11 @@ function traceLayer(tracer: Tracer, viewpoint: Viewpoint, name: string, layer: P
       const file = basename(node.source.path);
       const label = isChosen ? `${name} in ${file}` : name;
       const traced = tracer.traceValue(tracer.open(viewpoint), label, node);
-      // The formula makes `diff` compare only `traced`. The written text beside it just names what has changed.
+      // Beside a `formula`, `diff` compares only the parts of that formula, here `traced`. The written value is listed
+      // only to name what has changed.
       const labelled = [decisive(label, keyOfValue(node)), traced, formula('', [traced])];
-      const chosen = (kind === 'host' ? layer.name : undefined) ?? file.replace(/\.ya?ml$/, '');
-      return isChosen ? [decisive('', chosen), labelled] : traced;
+      const chosenName = (kind === 'host' ? layer.name : undefined) ?? file.replace(/\.ya?ml$/, '');
+      return isChosen ? [decisive('', chosenName), labelled] : traced;
     }),
   ];
 }
@@ -342,8 +364,10 @@ function listSetters(viewpoint: Viewpoint, name: string): readonly Write<unknown
   const writes: (Write<unknown> & { isCertain: boolean })[] = [];
 
   for (const write of listWritesOf(viewpoint.step, name).toReversed()) {
+    // A *write* is the record of a task that sets variables. This visits its changes until the callback returns true.
     visitChanges([write], viewpoint, (change, isCertain) => {
-      // The change is the files of an `include_vars`, or the variables of another task.
+      // For `include_vars`, the change is a function that gives the files which set a name. For any other task, it is
+      // the map of the variables.
       const sets =
         typeof change === 'function'
           ? (change as Stack)([name]).some(({ isUnread }) => !isUnread)
@@ -351,7 +375,8 @@ function listSetters(viewpoint: Viewpoint, name: string): readonly Write<unknown
       if (sets) writes.push({ ...write, isCertain });
       return sets;
     });
-    // A file of `include_vars` hides no earlier `set_fact`, so only a certain write that is in `facts` ends the search.
+    // A file of `include_vars` hides no earlier `set_fact`. So the search ends only at a certain write in `facts`, the
+    // log of `set_fact` and `register`.
     if (writes.at(-1)?.isCertain === true && facts.namesOf(write as Write<never>)) break;
   }
   return writes;

@@ -39,7 +39,10 @@ export interface Rendering {
   /** The task that leads to the file, perhaps through other templates. */
   readonly task: MapNode;
   readonly options: TemplateOptions;
-  /** The names that the templates on the way bind, and the `template_vars` of a lookup. */
+  /**
+   * The variables that the file gets from the templates that lead to it, as by `{% set %}` or `{% for %}`, and from the
+   * `template_vars` of a lookup. There is one set for each template or lookup.
+   */
   readonly bound: readonly ReadonlySet<string>[];
 }
 
@@ -65,16 +68,16 @@ export function findRenderings(project: Project, path: string): readonly Renderi
   // The tasks of its own role nearly always name a file, so the rest of the project is seldom parsed.
   // `undefined` stands for the whole project.
   const searchedRoles = role === undefined ? [undefined] : [system.realPath(role), undefined];
-  for (const searched of searchedRoles) {
-    const index = memo(indexesOf(project), searched, () => indexNamings(project, searched));
+  for (const searchedRole of searchedRoles) {
+    const index = memo(indexesOf(project), searchedRole, () => indexNamings(project, searchedRole));
     // A `copy` of `{{ folder }}/{{ name }}` fits most of a project, so such a guess counts only for a file in `files`.
-    const listAt = (place: string): readonly Naming[] =>
-      (index.get(place) ?? []).filter(
+    const listNamingsOf = (namedPath: string): readonly Naming[] =>
+      (index.get(namedPath) ?? []).filter(
         ({ rendering, isGuess }) => rendering !== undefined || !isGuess || kind === 'files',
       );
     // A name without a template wins. Otherwise guesses count too, and so do the names of the folders around the file.
-    const certain = listAt(realPath).filter(({ isGuess }) => !isGuess);
-    const namings = certain.length > 0 ? certain : pathAndParents(realPath).flatMap(listAt);
+    const certain = listNamingsOf(realPath).filter(({ isGuess }) => !isGuess);
+    const namings = certain.length > 0 ? certain : pathAndParents(realPath).flatMap(listNamingsOf);
     if (namings.length > 0) return namings.flatMap(({ rendering }) => rendering ?? []);
   }
   return undefined;
@@ -89,14 +92,17 @@ const mayNameFile = (text: string): boolean => /template|copy|["'.]file["']/.tes
 /** Maps the real path of each file to the places that name it, in the tasks of one role or of the whole project. */
 function indexNamings(project: Project, role: string | undefined): NamingIndex {
   const index: NamingIndex = new Map();
+  // A scope is one use of a role, or the tasks of a play outside roles.
   const byRole = indexScopes(project);
   const scopes = role === undefined ? [...byRole.values()].flat() : (byRole.get(role) ?? []);
-  for (const alike of groupedBy(scopes, keyOfFiles).values()) {
-    // A scope is one use of a role, or the tasks of a play outside roles. Scopes with the same files are read once, but
-    // each may inherit other `module_defaults`.
-    const inherited = lastOfEach(alike.map(findInheritedDefaults), (defaults) => defaults?.start);
-    for (const task of listTasks(project, alike[0], mayNameFile)) {
-      for (const defaults of inherited) addTask(index, task, defaults);
+  for (const withSameFiles of groupedBy(scopes, keyOfFiles).values()) {
+    // Scopes with the same files are read once, but each may inherit other `module_defaults`.
+    const inheritedDefaults = lastOfEach(
+      withSameFiles.map(findInheritedDefaults),
+      (defaults) => defaults?.start,
+    );
+    for (const task of listTasks(project, withSameFiles[0], mayNameFile)) {
+      for (const defaults of inheritedDefaults) addTask(index, task, defaults);
       addLookups(index, task);
     }
   }
@@ -143,6 +149,7 @@ export function readDelimiters(args: readonly Entry[]): TemplateOptions {
 
 /** Adds the files that the lookups in a task name. */
 function addLookups(index: NamingIndex, { node, place }: PlacedTask): void {
+  // Only strings that may have `lookup('template', …)` or `lookup('file', …)` are parsed.
   const codes = collectFromNodes([node], (span): JinjaCode | undefined =>
     span.kind === 'string' && /(?:template|file)["']/.test(span.value)
       ? { value: span.value, span, form: 'value' }
@@ -151,26 +158,30 @@ function addLookups(index: NamingIndex, { node, place }: PlacedTask): void {
   for (const code of codes) addNamedFiles(index, place, code, { task: node, bound: [] });
 }
 
-/** Adds the files that a text includes, imports, extends or looks up. */
+/**
+ * Adds the files that a text includes, imports, extends or looks up. `place` is where the search for them starts, and
+ * `outer` says how the text itself was reached.
+ */
 function addNamedFiles(
   index: NamingIndex,
   place: SearchStart,
   code: JinjaCode,
   outer: Omit<Rendering, 'options'>,
 ): void {
-  const { statements, named } = parseCode(code);
+  const { statements, named: namedTemplates } = parseCode(code);
   // The names that this text binds or passes in `template_vars`. The templates that it names see them too.
   const given = new Set(listBoundNames(statements));
   walkExpressions(statements, (node) => {
     if (node.type !== 'call') return;
     const copied = findLookup(node) === 'file' ? stringOf(node.args.positional[1]) : undefined;
     if (copied !== undefined) addName(index, place, copied, undefined);
+    // `template_vars` is written as `{'port': 80}` or as `dict(port=80)`.
     const vars = node.args.named.find(({ name }) => name === 'template_vars')?.value;
     if (vars?.type === 'dict') for (const { key } of vars.pairs) given.add(stringOf(key) ?? '');
     if (vars?.type === 'call') for (const { name } of vars.args.named) given.add(name);
   });
   const rendering = { task: outer.task, bound: [...outer.bound, given] };
-  for (const { name, options } of named)
+  for (const { name, options } of namedTemplates)
     addName(index, { ...place, file: code.span.source.path }, name, { ...rendering, options });
 }
 

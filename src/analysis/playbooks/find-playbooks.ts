@@ -1,9 +1,14 @@
 /**
- * Finds the folder of a project, and the files in it that are playbooks. A `.yml`, `.yaml` or `.yml.sample` file counts
- * if it is a list whose items have `hosts` or `import_playbook`.
- * A playbook that lacks `hosts` by mistake is found too, so that `lint` can report it. Beside other playbooks or
- * `ansible.cfg`, a key such as `tasks` or `roles` is enough for that, unless the list is data. Elsewhere, the item also
- * needs a misspelled `hosts`.
+ * Finds the root folder of a project (`findRoot`), and the files in it that are playbooks (`findPlaybookFiles`). A
+ * `.yml`, `.yaml` or `.yml.sample` file is a playbook if it is a list whose items have `hosts` or `import_playbook`.
+ *
+ * A playbook that lacks `hosts` by mistake is found too, so that `lint` can report it:
+ *
+ *     - host: web
+ *       roles: [app]
+ *
+ * Beside other playbooks or `ansible.cfg`, a key such as `tasks` or `roles` is enough for that, unless the list is
+ * data. In any other folder, the item must also have a misspelled `hosts`, as this one does.
  */
 import { dirname, join } from 'node:path';
 import { workTreeOf } from '../../base/git/work-tree.js';
@@ -39,41 +44,47 @@ export function findRoot(
   config: AnsibleConfig,
   mayBeCopy = false,
 ): string {
-  const tree = workTreeOf(system, folder);
-  if (tree === undefined) return system.realPath(findRootOfSettings(system, config));
+  const inventoryTree = workTreeOf(system, folder);
+  if (inventoryTree === undefined) return system.realPath(findRootOfSettings(system, config));
   const configFolder = findHome(config);
-  const start = configFolder ?? runFolder(system);
+  const userFolder = configFolder ?? runFolder(system);
   // The two candidates: the working tree of the inventory, and that around `ansible.cfg` or the working directory.
-  const inventoryRoot = system.realPath(tree);
-  const userRoot = system.realPath(workTreeOf(system, start) ?? start);
+  const inventoryRoot = system.realPath(inventoryTree);
+  const userRoot = system.realPath(workTreeOf(system, userFolder) ?? userFolder);
   const hasConfig = (path: string): boolean =>
     system.kindOf(join(path, 'ansible.cfg')) !== undefined;
   if (inventoryRoot === userRoot || hasConfig(inventoryRoot)) return inventoryRoot;
   // The inventory is a repository inside the project, such as a submodule.
   if (configFolder !== undefined && isWithin(userRoot, inventoryRoot)) return userRoot;
-  const hasProject = pathAndParents(folder).some(
-    (parent) => isWithin(tree, parent) && (hasConfig(parent) || hasPlaybooks(system, parent)),
+  // The repository of the inventory is a project itself if it has `ansible.cfg` or playbooks at or above `folder`.
+  const inventoryTreeIsProject = pathAndParents(folder).some(
+    (parent) =>
+      isWithin(inventoryTree, parent) && (hasConfig(parent) || hasPlaybooks(system, parent)),
   );
-  if (hasProject || mayBeCopy) return inventoryRoot;
-  return configFolder !== undefined || hasPlaybooks(system, start) ? userRoot : inventoryRoot;
+  if (inventoryTreeIsProject || mayBeCopy) return inventoryRoot;
+  return configFolder !== undefined || hasPlaybooks(system, userFolder) ? userRoot : inventoryRoot;
 }
 
 /**
- * The root for an inventory that is in no repository. The folder of `ansible.cfg` is only a part of the project if it
- * has no playbooks, or if a search has come across it from above:
+ * The root for an inventory that is in no repository. That is usually the folder of `ansible.cfg`, or without one the
+ * working directory. The project may be larger than that folder if the folder has no playbooks, or lies below the
+ * working directory, as `lab` does here:
  *
  *     site.yml
  *     lab/ansible.cfg    inventory = /srv/lab/hosts
  */
 function findRootOfSettings(system: System, config: AnsibleConfig): string {
   const configFolder = findHome(config);
-  const here = runFolder(system);
-  if (configFolder === undefined) return here;
+  const workingDirectory = runFolder(system);
+  if (configFolder === undefined) return workingDirectory;
   // `config.start` is the folder of `ansible.cfg`, unless the user has named that file with ANSIBLE_CONFIG.
   const isNested =
-    config.start === configFolder && configFolder !== here && isWithin(here, configFolder);
+    config.start === configFolder &&
+    configFolder !== workingDirectory &&
+    isWithin(workingDirectory, configFolder);
   const tree = workTreeOf(system, configFolder);
-  if (tree === undefined) return isNested && hasPlaybooks(system, here) ? here : configFolder;
+  if (tree === undefined)
+    return isNested && hasPlaybooks(system, workingDirectory) ? workingDirectory : configFolder;
   const isPartOfTree = tree === configFolder || isNested || !hasPlaybooks(system, configFolder);
   return isPartOfTree ? tree : configFolder;
 }
@@ -103,19 +114,19 @@ export function findPlaybookFiles(files: ProjectFiles, search: PlaybookSearch): 
     search.ownFolders.some((inUse) => isWithin(folder, inUse));
   const playbooks = searchFolders(files, search, isOurs);
   if (playbooks.length > 0) return playbooks;
-  const usersOfInventory = new Set<string>();
+  const projectsUsingInventory = new Set<string>();
   const enters = (folder: string): boolean => {
     if (isOurs(folder)) return true;
     if (
       isNestedProject(files.system, folder) &&
       mayUseInventory(files.all, folder, search.ownFolders)
     )
-      usersOfInventory.add(folder);
-    return usersOfInventory.has(folder);
+      projectsUsingInventory.add(folder);
+    return projectsUsingInventory.has(folder);
   };
-  // This walk is done only so that `enters` fills `usersOfInventory`.
+  // This walk only finds out whether there is such a subfolder: `enters` adds each to `projectsUsingInventory`.
   walkProject(files.all, search.root, enters);
-  return usersOfInventory.size === 0 ? [] : searchFolders(files, search, enters);
+  return projectsUsingInventory.size === 0 ? [] : searchFolders(files, search, enters);
 }
 
 /** `enters` says whether to search a folder that is usually skipped, such as `roles` or another project. */
@@ -131,18 +142,22 @@ function searchFolders(
     const message = `the search for playbooks in \`${name}\` stopped after ${maxEntries} entries`;
     files.note('limit', name, nowhere, message);
   }
-  const paths = new Set(walk.files);
+  const walkedPaths = new Set(walk.files);
   const configFolder = findHome(files.all.config());
-  const home = configFolder && system.realPath(configFolder);
+  const realConfigFolder = configFolder && system.realPath(configFolder);
   // `site.yml.sample` counts only if there is no `site.yml`.
   const candidates = walk.files.filter(
     (path) =>
       (/\.ya?ml(?:\.sample)?$/.test(path) || isUnenteredFolder(system, path)) &&
-      !(path.endsWith('.sample') && paths.has(path.slice(0, -'.sample'.length))) &&
+      !(path.endsWith('.sample') && walkedPaths.has(path.slice(0, -'.sample'.length))) &&
       !otherFiles.has(path),
   );
   const withHosts = new Set(candidates.filter((path) => mayBePlaybook(files.all, path)));
-  const playbookFolders = new Set([home ?? root, ...[...withHosts].map((path) => dirname(path))]);
+  // A playbook without `hosts` needs less evidence in these folders than elsewhere.
+  const playbookFolders = new Set([
+    realConfigFolder ?? root,
+    ...[...withHosts].map((path) => dirname(path)),
+  ]);
   const isPlaybookWithoutHosts = (path: string): boolean => {
     const source = readSource(files.all, path);
     if (source === undefined || !hasPlaySections(source.text)) return false;
@@ -155,9 +170,10 @@ function searchFolders(
   const playbooks = candidates.filter(
     (path) => withHosts.has(path) || isPlaybookWithoutHosts(path),
   );
-  const ownHome = home && isWithin(root, home) ? home : undefined;
+  const configFolderInProject =
+    realConfigFolder && isWithin(root, realConfigFolder) ? realConfigFolder : undefined;
   // A folder with an inventory of its own may keep its playbooks to itself.
-  const isOfOtherProject = createOwnerTest(files.all, ownHome, ownFolders, playbooks);
+  const isOfOtherProject = createOwnerTest(files.all, configFolderInProject, ownFolders, playbooks);
   return playbooks.filter((path) => !isOfOtherProject(path));
 }
 

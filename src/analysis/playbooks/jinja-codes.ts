@@ -1,6 +1,10 @@
 /**
- * Lists the pieces of Jinja in a file or value: the strings with templates, and the expressions without braces under
- * keys such as `when`. Only the key decides what is an expression, so a variable named `when` is listed too.
+ * Lists the pieces of Jinja in a file or value: the strings with templates, and the expressions without braces.
+ *
+ *     dest: "/srv/{{ app }}"    # the form `value`
+ *     when: app is defined      # the form `expression`
+ *
+ * Only the key decides what is an expression, so a variable named `when` is listed too.
  */
 import { pushAll } from '../../base/data/arrays.js';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -13,6 +17,7 @@ import { codeOfFile, maskTemplates, type JinjaCode } from '../jinja/parse-code.j
 import { itemsAt, itemsOf } from './fields.js';
 import type { Project } from './model.js';
 import { parseUnlessTemplate } from './read-yaml.js';
+
 /**
  * The expressions without braces in `compose`, `groups` and `keyed_groups`. A plugin such as `constructed` has these
  * keys at the top, and a typed inventory under `ansible`.
@@ -37,6 +42,10 @@ const expressionKeys: ReadonlySet<string> = new Set([
   'var',
 ]);
 
+/**
+ * The expressions without braces in the value of a key. `register` has some if it is a map, as in
+ * `register: {code: _task.result.rc}`.
+ */
 function listBareCode(node: Node, key: string): readonly Node[] {
   if (key === 'register' && node.kind === 'map') return node.entries.map(({ value }) => value);
   return expressionKeys.has(key) ? itemsOf(node) : [];
@@ -60,6 +69,7 @@ function toExpression(span: Node): JinjaCode | [] {
     : [];
 }
 
+/** The pieces of Jinja at any depth of a YAML value, including those in keys. */
 export const listCodes = oncePerObject((root: Node): readonly JinjaCode[] => {
   const codes: JinjaCode[] = [];
   walkNodes(root, (node, entry) => {
@@ -76,6 +86,7 @@ export const listCodes = oncePerObject((root: Node): readonly JinjaCode[] => {
 
 /** Recognises `debug: var=port` and `action: debug var=port`, whose argument is an expression. */
 function isDebugOfVariable(key: string, text: string): boolean {
+  // Under `action`, the text starts with the module. Otherwise the key is the module, and the text has its arguments.
   const [, module = key, args = text] =
     (/^(?:local_)?action$/.test(key) ? /^(\S+) +(.*)$/.exec(text) : null) ?? [];
   return shortPluginName(module) === 'debug' && /^(?:verbosity=\d+ +)?var=[^{]*$/.test(args);

@@ -1,7 +1,15 @@
 /**
- * Lists the sources of variables that roles bring (`defaults/`, `vars/`, and the `vars` and parameters of an entry), in
- * the order in which Ansible applies them. It opens no variables file. A role *exposes* some of them to the whole play
- * (`listExposed`), and its own tasks see more (`listInside`).
+ * Lists the sources of variables that roles bring, in the order in which Ansible applies them. It opens no variables
+ * file. A *use* of a role is one place that names it: an *entry* in `roles` or `dependencies`, or a *call*, which is an
+ * `import_role` or `include_role` task.
+ *
+ *     roles:
+ *       - role: app         # brings app/defaults/ and app/vars/
+ *         port: 80          # a parameter
+ *         vars: {tls: true} # the `vars` of the entry
+ *
+ * A role *exposes* its `defaults/` and `vars/` to the whole play (`listExposed`). Its own tasks also see its
+ * parameters, and the sources of the roles that lead to it (`listInside`).
  *
  * Where the versions of Ansible differ, a source gets a `condition`. They differ about:
  * - `{role: app, vars: …}` and `private_role_vars`;
@@ -70,7 +78,7 @@ export function listExposed(project: Project, play: Play): RoleSources {
 
 /**
  * What one use of a role exposes to its play. For `include_role`, that is nothing unless it is public. `isRepeated` is
- * as in `RoleImport`.
+ * true for an import in a role that was loaded before, which older versions skip.
  */
 export function exposeRole(
   project: Project,
@@ -78,17 +86,20 @@ export function exposeRole(
   use: RoleUse,
   isRepeated = false,
 ): RoleSources {
-  const isPrivate = play.folder.config.get(privateRoleVars)?.value;
-  const isPublic = flagOf(nodeAt(use.args, 'public'));
+  // The setting `private_role_vars` and the argument `public` are each true, false, or undefined if not given.
+  const privateSetting = play.folder.config.get(privateRoleVars)?.value;
+  const publicArgument = flagOf(nodeAt(use.args, 'public'));
   const isIncluded = use.how === 'include_role';
-  if (isIncluded && !(isPublic ?? isPrivate === false)) return none;
+  if (isIncluded && !(publicArgument ?? privateSetting === false)) return none;
   const { defaults, vars } = sourcesOf(project, play, use);
-  // Older versions do not take `private_role_vars: false` for `public: true`.
-  const isDisputed = isPublic === false || isPrivate === true || (isIncluded && !isPublic);
-  const condition = isDisputed || isRepeated ? byVersion : undefined;
+  // The versions differ about a use that is made private. Older ones also do not take `private_role_vars: false` for
+  // `public: true`.
+  const versionsDiffer =
+    publicArgument === false || privateSetting === true || (isIncluded && !publicArgument);
+  const condition = versionsDiffer || isRepeated ? byVersion : undefined;
   return {
     defaults: onCondition(defaults, condition),
-    vars: isPrivate === true && isPublic !== true ? [] : onCondition(vars, condition),
+    vars: privateSetting === true && publicArgument !== true ? [] : onCondition(vars, condition),
   };
 }
 
@@ -99,24 +110,24 @@ interface InsideSources extends RoleSources {
 
 /**
  * What the tasks of a role see on top of what is exposed. `parents` are the roles through which the play reaches this
- * use. They *hand down* their sources to it, while `inherited` has those of its dependencies.
+ * use, outermost first. They *hand down* their sources to it.
  */
 export function listInside(project: Project, { play, use, parents }: TaskScope): InsideSources {
   if (use === undefined) return { defaults: [], vars: [], params: [] };
-  const filesOf = (part: 'defaults' | 'vars', user: RoleUse): readonly VarsSource[] =>
-    ownSources(project, play, user, part);
+  const filesOf = (part: 'defaults' | 'vars', member: RoleUse): readonly VarsSource[] =>
+    ownSources(project, play, member, part);
   const chain = [...parents, use];
-  const inherited = dependencySources(project, play, use, 0);
+  const ofDependencies = dependencySources(project, play, use, 0);
   const handDown = handingDown(project, play, chain);
   return {
     defaults: [
-      ...inherited.defaults,
-      ...handDown((user) => filesOf('defaults', user)),
+      ...ofDependencies.defaults,
+      ...handDown((member) => filesOf('defaults', member)),
       ...filesOf('defaults', use),
     ],
     vars: [
-      ...handDown((user) => [...entryVars(user), ...filesOf('vars', user)]),
-      ...inherited.vars,
+      ...handDown((member) => [...entryVars(member), ...filesOf('vars', member)]),
+      ...ofDependencies.vars,
       ...entryVars(use),
       ...filesOf('vars', use),
       // From 2.15 on, the `vars` of the entry beat `vars/`, so they are listed a second time.
@@ -127,10 +138,11 @@ export function listInside(project: Project, { play, use, parents }: TaskScope):
   };
 }
 
-type ReadSources = (user: RoleUse) => readonly VarsSource[];
+type ReadSources = (use: RoleUse) => readonly VarsSource[];
 
 /**
- * Collects the sources that the roles of a chain hand down to its last one. If a task calls one of its roles, as in
+ * Returns a function that collects one kind of sources, such as the defaults, from the roles of a chain that hand them
+ * down to its last role. If a task calls one of the roles, as in
  *
  *     site -> parent -> caller -> (include_role) app
  *
@@ -148,10 +160,13 @@ function handingDown(
   if (caller === undefined) return (read) => chain.slice(0, -1).flatMap(read);
   const dependents = isCall(caller) ? [] : listDependents(project, play, caller);
   // The other roles that depend on `caller` are split into those that are loaded before `parent`, and those after it.
-  const place = parent ? dependents.map(describeEntry).indexOf(describeEntry(parent)) : -1;
+  const parentIndex = parent ? dependents.map(describeEntry).indexOf(describeEntry(parent)) : -1;
   const [earlier, later] =
-    place < 0 ? [dependents, []] : [dependents.slice(0, place), dependents.slice(place + 1)];
+    parentIndex < 0
+      ? [dependents, []]
+      : [dependents.slice(0, parentIndex), dependents.slice(parentIndex + 1)];
   return (read) => [
+    // The roles above `parent`, like `site`.
     ...onCondition(chain.slice(0, Math.max(callerIndex - 1, 0)).flatMap(read), byVersion),
     ...onlyMayInOldest(earlier.flatMap(read)),
     ...(parent ? read(parent) : []),
@@ -160,7 +175,7 @@ function handingDown(
   ];
 }
 
-/** Whether a task imports or includes the role. */
+/** Whether a task imports or includes the role. The role of a service in a typed inventory ranks like an entry. */
 function isCall({ how, isOfService }: RoleUse): boolean {
   return !isOfService && (how === 'import_role' || how === 'include_role');
 }
@@ -345,16 +360,15 @@ export function dropRepeatsOf<T extends Pick<VarsSource, 'condition'>>(
   sources: readonly T[],
   originOf: (source: T) => unknown,
 ): readonly T[] {
-  // The list is read from its end. The sets have the sources met so far, without and with a condition.
-  const [certain, possible] = [new Set<unknown>(), new Set<unknown>()];
-  return sources
-    .toReversed()
-    .filter((source) => {
-      const from = originOf(source);
-      const seenAlike = source.condition === undefined ? certain : possible;
-      const isRepeated = certain.has(from) || seenAlike.has(from);
-      seenAlike.add(from);
-      return !isRepeated;
-    })
-    .reverse();
+  // The list is read from its end, so these sets have the origins that are applied later.
+  const certainlyLater = new Set<unknown>();
+  const possiblyLater = new Set<unknown>();
+  const kept: T[] = [];
+  for (const source of sources.toReversed()) {
+    const origin = originOf(source);
+    const laterAlike = source.condition === undefined ? certainlyLater : possiblyLater;
+    if (!certainlyLater.has(origin) && !laterAlike.has(origin)) kept.push(source);
+    laterAlike.add(origin);
+  }
+  return kept.reverse();
 }

@@ -1,9 +1,11 @@
 /**
- * The variables that a play has from its start: `vars`, `vars_prompt`, `vars_files`, and those of `-e`. Each function
- * gives the layers (maps of variables) that set one of `names`, lowest first.
+ * Gives the variables that a play has from its start: `vars`, `vars_prompt`, `vars_files`, those of its roles, and
+ * those of `-e`. Most functions take some `names`, and return the *layers* (maps of variables) that set one of them,
+ * lowest precedence first. With `vars_files: [common.yml, "{{ stage }}.yml"]`, `port` may have one layer from each
+ * file.
  *
- * A *stack* is a cached function from names to such layers. A *gap* is a note that a file could not be read. `noHost`
- * stands for Ansible while it loads the play.
+ * `layers.stack(sources)` makes a `Stack`, the function from names to the layers of these sources.
+ * `keep(owner, key, compute)` is a cache.
  */
 import { pushAll } from '../../base/data/arrays.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
@@ -37,6 +39,7 @@ interface NamesAt extends Viewpoint {
   readonly names: Names;
 }
 
+/** The `vars` of the play, and of the `import_playbook` entries that lead to it. */
 export function listPlayVars({ play, interpreter }: PlayRun, names: Names): readonly PlayLayer[] {
   return interpreter.keep(play, listPlayVars, () =>
     interpreter.layers.stack([
@@ -60,6 +63,7 @@ export function listLoadedRoleVars(
   return stacks[part](names);
 }
 
+/** The variables of `vars_prompt`, whose values only a run knows. */
 export function listPrompts({ step, names }: NamesAt): readonly PlayLayer[] {
   const { play, interpreter } = step.run;
   const toSource = (prompt: Node): VarsSource => ({
@@ -99,25 +103,33 @@ export function listGivenFacts({ run }: Step): ReadonlyMap<string, Node> {
   });
 }
 
-/** Ansible evaluates the names in `vars_files` again at each task, so a group that the host joins can change them. */
+/**
+ * The variables of `vars_files`. Ansible evaluates the names of these files again at each task, so a group that the
+ * host joins can change them.
+ */
 export function listVarsFiles(viewpoint: Viewpoint, names: Names): readonly PlayLayer[] {
   const { step, host } = viewpoint;
   const { run, play } = step;
   if (nodeAt(play.node, 'vars_files') === undefined) return [];
   const { keep, sharing, layers } = run.interpreter;
   // Hosts that name the same files get the same stack.
-  const find = (asked: string): Stack => {
-    const sources = findVarsFiles({ ...viewpoint, step: { ...step, use: undefined }, host: asked });
+  const stackOf = (askedHost: string): Stack => {
+    const sources = findVarsFiles({
+      ...viewpoint,
+      step: { ...step, use: undefined },
+      host: askedHost,
+    });
     const key = JSON.stringify(
       sources.map(({ from, gap, condition }) => [gap?.message ?? from, condition]),
     );
     return keep(play, key, () => layers.stack(sources));
   };
-  // The search is repeated only if the groups that hosts have joined differ, so it is cached under these.
+  // `noHost` stands for Ansible while it loads the play. For a real host, the search is repeated only if the groups
+  // that hosts have joined differ, so it is cached under these (`membershipAt`).
   const stack =
     host === noHost
-      ? keep(run, listVarsFiles, () => find(host))
-      : keep(membershipAt(viewpoint), run, () => sharing.share(find))(host);
+      ? keep(run, listVarsFiles, () => stackOf(host))
+      : keep(membershipAt(viewpoint), run, () => sharing.share(stackOf))(host);
   return stack(names);
 }
 
@@ -130,7 +142,8 @@ function findVarsFiles(viewpoint: Viewpoint): readonly VarsSource[] {
   const { run, play } = step;
   const { project, templates, layers } = run.interpreter;
   const sources: VarsSource[] = [];
-  // What the name of a file can read, lowest precedence first. `sources` grows in the loop below.
+  // What the name of a file can read, lowest precedence first: the defaults of roles, the inventory, `vars`, prompts,
+  // the earlier files, and `-e`. `sources` grows in the loop below.
   const ranks: readonly Rank<NamesAt & { readonly name: string }>[] = [
     ({ names }) => listLoadedRoleVars(run, 'defaults', names),
     ({ name }) => (host === noHost ? [] : askView(viewpoint, (view) => view.listLayers(name))),
@@ -141,6 +154,7 @@ function findVarsFiles(viewpoint: Viewpoint): readonly VarsSource[] {
   ];
   const variables = templates.open({
     read: (name) => chooseValue(ranks, { step, host, name, names: [name] }, name),
+    // The variables that Ansible sets itself. `-e` can replace some of them.
     readMagic: (name) =>
       isReplaceable(name) && findExtraValue(project.files.all, name)
         ? undefined
@@ -149,7 +163,8 @@ function findVarsFiles(viewpoint: Viewpoint): readonly VarsSource[] {
   });
   for (const entry of itemsAt(play.node, 'vars_files'))
     pushAll(sources, findFirstOf(run, variables, itemsOf(entry)));
-  // While it loads a play, Ansible skips the files whose names need a host.
+  // A source with a `gap` stands for a file that could not be read. While Ansible loads a play, it skips the files
+  // whose names need a host, so those are no gaps.
   const gaps = sources.filter(({ gap }) => gap && (host !== noHost || gap.kind !== 'templated'));
   return [...dropRepeats(sources.filter(({ gap }) => !gap)), ...gaps];
 }
@@ -166,17 +181,20 @@ function findFirstOf(
   const place = startOfPlay(project, play);
   const sources: VarsSource[] = [];
   let condition: string | undefined;
-  // The gap of a name that may lead to files which were not listed is preferred to that of the last name tried.
+  // At most one gap is returned. That of a name which may lead to more files than were listed is preferred to that of
+  // the last name tried.
   let openGap: Gap | undefined;
   let lastGap: Gap | undefined;
   for (const node of nodes) {
     const written = textOf(node) ?? '';
+    // A template gives several names if a variable has several possible values.
     const names = resolveName(variables, written, node);
     const results = names.map((name) => {
       const located = keep(play, `${name.reach} ${name.text}`, () =>
         locateResolved(place, 'vars', name),
       );
       lastGap = noteUnlocated(project, located, { ...name, written }, node);
+      // `open` means that a part of the name may be any path, and `isCut` that too many files fit it.
       if (name.reach === 'open' || located.isCut === true) openGap ??= lastGap;
       return located;
     });
@@ -184,12 +202,11 @@ function findFirstOf(
       condition ??= `depending on \`${written}\``;
     for (const from of results.flatMap(({ paths }) => paths))
       sources.push({ kind: 'vars_files', from, condition });
-    if (
-      results.every(
-        (result) => result.isKnown && (result.paths.length > 0 || result.isOutside === true),
-      )
-    )
-      break;
+    // A file that lies where this tool may not read (`isOutside`) ends Ansible's search too.
+    const certainlyExists = results.every(
+      (result) => result.isKnown && (result.paths.length > 0 || result.isOutside === true),
+    );
+    if (certainlyExists) break;
   }
   const gap = openGap ?? lastGap;
   return gap === undefined ? sources : [...sources, { kind: 'vars_files', from: play.node, gap }];

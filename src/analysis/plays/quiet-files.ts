@@ -1,7 +1,7 @@
 /**
- * Finds the *quiet* files of tasks, which change nothing for later tasks: they have no `set_fact`, `register`, `meta`,
- * `include_role` or the like. This is judged from their text alone, so that parsing them can wait until a question needs
- * their tasks.
+ * Finds the *quiet* files of tasks, which change nothing for later tasks. A file with only `package` and `template`
+ * tasks is quiet, and one with `set_fact`, `register`, `meta`, `include_role` or the like is not. This is judged from
+ * the text alone, so that parsing a quiet file can wait until a question needs its tasks.
  */
 import { dirname, sep } from 'node:path';
 import { isEncrypted } from '../playbooks/project-files.js';
@@ -19,7 +19,7 @@ const activeWord = new RegExp(
 
 /**
  * The file and all that it includes, or undefined if any of them is not quiet. In the `tasks` folder of a role, a quiet
- * file may include its neighbours by their plain names.
+ * file may include its neighbours by their plain names. `role` is the folder of the role that runs the file, if any.
  */
 export function listQuietFiles(
   interpreter: Interpreter,
@@ -28,19 +28,22 @@ export function listQuietFiles(
   depth = 0,
 ): readonly string[] | undefined {
   const isInRole = role !== undefined && dirname(path) === `${role}${sep}tasks`;
-  const list = (): readonly string[] | undefined => {
+  const listUncached = (): readonly string[] | undefined => {
     const { files } = interpreter.project;
     const text = files.readIf(path)?.text;
     if (text === undefined || isEncrypted(files, path)) return undefined;
+    // In a role, plain includes are judged by their files in the loop below. Anywhere else, any include is active.
     if (activeWord.test(isInRole ? text.replaceAll(plainInclude, '') : text)) return undefined;
     const paths = new Set([path]);
     for (const [, name = ''] of text.matchAll(plainInclude)) {
-      const next = dirname(path) + sep + name;
-      const below = depth < maxDepth / 8 && listQuietFiles(interpreter, next, role, depth + 1);
-      if (!below) return undefined;
-      for (const other of below) paths.add(other);
+      const includedPath = dirname(path) + sep + name;
+      // A file counts as not quiet if its includes nest too deeply, as they do in a cycle.
+      const includedFiles =
+        depth < maxDepth / 8 && listQuietFiles(interpreter, includedPath, role, depth + 1);
+      if (!includedFiles) return undefined;
+      for (const other of includedFiles) paths.add(other);
     }
     return [...paths];
   };
-  return interpreter.keep(listQuietFiles, `${isInRole} ${depth} ${path}`, list);
+  return interpreter.keep(listQuietFiles, `${isInRole} ${depth} ${path}`, listUncached);
 }

@@ -1,7 +1,10 @@
 /**
- * Filters such as `escape` and `tojson` return Python's `Markup`, which the engine treats as plain text.
- * The two differ only in a few operations: `+` escapes the other operand, for example. This finds the
- * templates that may apply one of them to escaped text. It may find too many.
+ * Finds the templates whose result may depend on whether a text is escaped. Filters such as `escape` and `tojson`
+ * return Python's `Markup`, which this tool's engine treats as plain text. The two differ only in a few operations:
+ *
+ *     {{ (name | escape) + '<br>' }}    # `+` escapes the other operand too, and gives `&lt;br&gt;`
+ *
+ * The test may find too many templates.
  */
 import {
   expressionsOf,
@@ -38,35 +41,44 @@ export function findEscapedUse(statements: readonly Statement[], inVariables: bo
   let matters = false;
   let occurs = inVariables;
   /** Becomes true once a statement such as `set` may have given escaped text a name. */
-  let isInNames = inVariables;
+  let variablesMayBeEscaped = inVariables;
+  /** Whether the value of an expression may be escaped text, or contain some. */
   const mayBeEscaped = (node: ExpressionNode): boolean => {
     // Every part is visited, since the visit also sets `matters` and `occurs`.
     const isInParts = partsOf(node).map(mayBeEscaped).includes(true);
-    const names = listPlugins(node);
+    const plugins = listPlugins(node);
     matters ||=
       isInParts &&
-      (noticesEscaping(node) || names.some((name) => pluginsThatNoticeEscaping.has(name)));
-    if (names.some((name) => escapingFilters.has(name))) return (occurs = true);
-    if (node.type === 'name') return isInNames;
+      (noticesEscaping(node) || plugins.some((name) => pluginsThatNoticeEscaping.has(name)));
+    if (plugins.some((name) => escapingFilters.has(name))) {
+      occurs = true;
+      return true;
+    }
+    if (node.type === 'name') return variablesMayBeEscaped;
+    // `~` is taken to give plain text, and comparisons and tests give booleans.
     if (node.type === 'concat' || node.type === 'compare' || node.type === 'test') return false;
-    return isInParts && !plainTextFilters.has(names[0] ?? '');
+    return isInParts && !plainTextFilters.has(plugins[0] ?? '');
   };
   /** Whether the statements may output escaped text. */
-  const visit = (body: readonly Statement[]): boolean => {
+  const mayOutputEscaped = (body: readonly Statement[]): boolean => {
     const outputs = body.map((statement) => {
       const isEscaped = expressionsOf(statement).map(mayBeEscaped).includes(true);
       if (statement.type === 'output') return isEscaped;
-      isInNames ||= isEscaped && statement.type !== 'if';
-      const isInBody = visit(bodiesOf(statement));
-      isInNames ||= isInBody && statement.type === 'set block';
+      // Any statement but `if`, such as `set` or `for`, may give the value of its expression a name.
+      variablesMayBeEscaped ||= isEscaped && statement.type !== 'if';
+      const isInBody = mayOutputEscaped(bodiesOf(statement));
+      variablesMayBeEscaped ||= isInBody && statement.type === 'set block';
       return isInBody;
     });
     return outputs.includes(true);
   };
-  const isReturned = visit(statements) && !statements.some(({ type }) => type === 'text');
+  // Together with fixed text, the output becomes one plain text.
+  const isReturned =
+    mayOutputEscaped(statements) && !statements.some(({ type }) => type === 'text');
   return { matters, isReturned, occurs };
 }
 
+/** Whether an operation may treat escaped text differently: any call, such as of `.format()`, and `+` and `%`. */
 function noticesEscaping(node: ExpressionNode): boolean {
   return node.type === 'call' || (node.type === 'binary' && /[+%]/.test(node.operator));
 }
@@ -81,7 +93,7 @@ function listPlugins(node: ExpressionNode): readonly string[] {
   return applied?.type === 'constant' ? [name, shortName(String(applied.value))] : [name];
 }
 
-/** Whether a text may include a printed list or map, in which Python writes `Markup('…')`. */
+/** Whether a text may include a printed list or map, such as `['a', 'b']`, in which Python writes `Markup('…')`. */
 export function mayPrintContainer(text: string): boolean {
   return /[[({]'|[,:] '/.test(text);
 }

@@ -1,7 +1,12 @@
 /**
  * A *frame* is the record of one evaluation of a template: what it has read, whether any of that is secret, and its
- * result. The evaluator keeps a stack of frames, innermost last. For `url: "https://{{ host }}"` and `host: "{{ name
- * }}.org"`, the frame of `host` lies above that of `url`, and passes its secrecy and its notes on to it.
+ * result. The evaluator keeps a stack of frames, innermost last:
+ *
+ *     url: "https://{{ host }}"
+ *     host: "{{ name }}.org"
+ *
+ * While `url` is evaluated, the frame of `host` lies above that of `url`. It then passes on its secrecy and its
+ * *notes*, which are sentences about why a real run may get another result.
  */
 import type { Input, Inputs, Raw, Unknown, Value } from '../../formats/jinja/expressions.js';
 import type { Path } from './convert-value.js';
@@ -11,6 +16,7 @@ import { distinctNotes, includesNote, isOldCoreNote, type ResultNote } from './n
 
 /** The evaluation of one template on one host, or on all hosts that give it the same values. */
 export interface Frame {
+  /** The variable, and the keys within it, that lead to the template. */
   readonly path: Path;
   /** Set if the template is evaluated for `hostvars`. */
   readonly host: string | undefined;
@@ -20,9 +26,11 @@ export interface Frame {
   indirect: Lookup[] | undefined;
   /** All that it has read, also through other templates. Only the engine of `../host-files/` collects these. */
   inputs: (Input | Inputs)[] | undefined;
-  /** These three have the same meaning as in an `Evaluation`. */
+  /** True if it has read a secret. Its notes, and why it fails, are then secret too. */
   isSecret: boolean;
+  /** True if it has read an unencrypted secret under a key that names a password. */
   hasPassword: boolean;
+  /** True if it has read an unencrypted secret of any form. Output that tends to be published hides the result. */
   readsHidden: boolean;
   /** Whether its own result looks like a secret. Undefined until another template reads it. */
   isHidden: boolean | undefined;
@@ -38,9 +46,9 @@ export interface Frame {
   readsEscaped: boolean;
   /** True if it may return such text itself. */
   isEscaped: boolean;
-  /** True if the installed ansible-core is older than 2.19, and may evaluate something that it has read differently. */
+  /** True if ansible-core is older than 2.19, and may give another result for a template that this one has read. */
   readsDiffering: boolean;
-  /** True if that version may evaluate the template itself differently. */
+  /** True if that older version may give another result for this template itself. */
   differs: boolean;
   notes: readonly ResultNote[];
   /** Undefined until the template is evaluated. Templates inside the value are still placeholders. */
@@ -112,7 +120,7 @@ export function inherit(reader: Frame, read: Frame): void {
   addInput(reader, read.inputs);
 }
 
-/** Reading a computed value counts as reading what it was made from. */
+/** Reading a computed value, such as the result of a `set_fact`, counts as reading what it was made from. */
 export function inheritOrigin(reader: Frame, { inputs, readsHidden, notes }: Origin): void {
   reader.readsHidden ||= readsHidden;
   reader.readsDiffering ||= notes.some(isOldCoreNote);

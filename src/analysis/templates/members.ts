@@ -1,7 +1,9 @@
 /**
- * Builds the values of `groups` and `hostvars` for the Jinja engine. They have the groups and hosts of the inventory.
- * If a task such as `add_host` may have added to them, reading that part ends the evaluation as unknown, so that it
- * never looks missing or empty.
+ * Builds the values of `groups` and `hostvars` for the Jinja engine. `Members` has the groups and hosts of the
+ * inventory, and says where a task may have added to them.
+ * After `add_host: {name: "{{ ip }}", groups: new}`, for example, `groups.new` must look neither missing nor empty. So
+ * reading it calls `stopFor` or `stopAt`, which throw, and end the evaluation with an unknown result.
+ * A *note* on a result is a sentence about why a real run may get another one.
  */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
@@ -17,12 +19,13 @@ import type { Members, Obstacle } from './template-inventory.js';
 
 /** The evaluation that reads `groups` or `hostvars`. */
 interface Reader {
-  /** The frame of the template that is being evaluated. */
+  /** The record of what the template that is being evaluated has read, with the notes on its result. */
   readonly current: () => Frame;
   /** Counts work towards the limits of the engine. */
   readonly spend: (steps: number) => void;
 }
 
+/** The members if no play was followed. A result that relies on a host or group being absent gets a note. */
 export function membersBeforePlays(read: Members['read']): Members {
   return { read, mayHaveGained: () => false, mayHaveMore: () => false, isBeforePlays: true };
 }
@@ -52,6 +55,7 @@ const cachesOf = oncePerObject((_inventory: ReadInventory) => ({
 export function createGroups(members: Members, reader: Reader): Raw {
   return lazyDict(
     (group) => {
+      // Records that the template has read this group.
       (reader.current().indirect ??= []).push({ name: 'groups', group });
       return findGroup(members, reader, group);
     },
@@ -60,7 +64,7 @@ export function createGroups(members: Members, reader: Reader): Raw {
       const names = [...inventory.groups.keys()];
       reader.spend(names.length);
       if (!members.mayHaveMore('group')) return names;
-      noteInput(inventory, reader, 'groups', () =>
+      recordKnownMembers(inventory, reader, 'groups', () =>
         names.map((group) => [group, inventory.membersOf(group)]).join(),
       );
       return stopFor('run-time', 'a play may add groups');
@@ -77,11 +81,12 @@ function findGroup(members: Members, reader: Reader, group: string): Raw | undef
   const exists = inventory.groups.has(group);
   if (members.mayHaveGained(group)) {
     const stop = (): never => {
-      noteInput(inventory, reader, `groups.${group}`, () =>
+      recordKnownMembers(inventory, reader, `groups.${group}`, () =>
         [group, inventory.membersOf(group)].join(),
       );
       return stopAt(unknownBecause(gainedHosts));
     };
+    // A `deferred` value is computed only when an expression uses it.
     return exists ? deferred(stop) : stop();
   }
   if (!exists) {
@@ -101,7 +106,7 @@ function findGroup(members: Members, reader: Reader, group: string): Raw | undef
   });
 }
 
-/** `variablesOf` gives the entry of a host of the inventory. */
+/** The value of `hostvars`. `variablesOf` gives the entry of a host of the inventory. */
 export function createHostvars(
   members: Members,
   reader: Reader,
@@ -121,15 +126,18 @@ export function createHostvars(
       const inventory = members.read();
       reader.spend(inventory.hosts.size);
       if (!members.mayHaveMore('host')) return [...inventory.hosts];
-      noteInput(inventory, reader, 'hostvars', () => [...inventory.hosts].join());
+      recordKnownMembers(inventory, reader, 'hostvars', () => [...inventory.hosts].join());
       return stopFor('run-time', 'a play may add hosts');
     },
   );
   return { ...dict, listKnownValues: () => Array.from(members.read().hosts, variablesOf) };
 }
 
-/** Records the members that are known, so that `diff` can compare two results that are not. */
-function noteInput(
+/**
+ * Records the known members as something that an unknown result depends on. `diff` takes two unknown results for equal
+ * only if these texts are.
+ */
+function recordKnownMembers(
   inventory: ReadInventory,
   { current }: Reader,
   name: string,

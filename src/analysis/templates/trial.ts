@@ -1,7 +1,11 @@
 /**
- * Finds out whether a template fails, in the cases where Ansible evaluates it although the result does not need it.
- * Before 2.19, for example, `{{ db.host }}` fails if the template of `db.url` does. A second evaluator tries these
- * templates, so that their secrets, reads and work stay out of the result.
+ * Finds out whether a template fails, in the cases where Ansible evaluates it although the result does not need it:
+ *
+ *     db:
+ *       host: db1
+ *       url: "{{ undefined_name }}"    # before ansible-core 2.19, `{{ db.host }}` fails because of this
+ *
+ * A second evaluator tries these templates, so that their secrets, reads and work stay out of the result.
  */
 import { once, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import type { Node, StringNode } from '../../formats/yaml/node.js';
@@ -23,13 +27,15 @@ export function createTrial(
   inventory: TemplateInventory,
   createEvaluator: (inventory: TemplateInventory) => SecondEvaluator,
 ): Trial {
-  // Notes are left out, because a command may only search the plays for so many of them.
+  // The second evaluator gets only the values of variables (`get`). It leaves out the notes on whether a play may
+  // override them, because a command may search the plays for only so many of those.
   const evaluator = once(() =>
     createEvaluator({
       ...inventory,
       variablesOf: (host) => ({ get: inventory.variablesOf(host).get }),
     }),
   );
+  // Gives the second evaluator the same variables as a scope of the first: those of a task, or of a host in `hostvars`.
   const secondScopeOf = oncePerObject(
     ({ host, isTask, variables: { get, getMagic, replacesMagic, members } }: TemplateScope) =>
       isTask
@@ -41,16 +47,17 @@ export function createTrial(
     return result.kind === 'unknown' && !result.isSecret && failures.has(result.obstacle.kind);
   };
   /** Whether a template of the variable fails, or reads the variable again through any others. */
-  const failsAsWhole = (scope: TemplateScope, name: string): boolean => {
+  const failsOrReadsItself = (scope: TemplateScope, name: string): boolean => {
     // The variable, and those that it reads. Iterating over a set includes the names that are added meanwhile.
     const names = new Set([name]);
     let followed = 0;
-    for (const next of names) {
-      const value = scope.variables.get(next);
-      for (const { node, path } of value === undefined ? [] : listTemplates(value, [next])) {
-        if (next !== name && ++followed > maxFollowed) return false;
-        // The template of another variable is tried too, since that records its lookups.
-        if (fails(scope, node, path) && next === name) return true;
+    for (const current of names) {
+      const value = scope.variables.get(current);
+      for (const { node, path } of value === undefined ? [] : listTemplates(value, [current])) {
+        if (current !== name && ++followed > maxFollowed) return false;
+        // Only a failure of the variable's own templates counts. Those of other variables are evaluated too, since
+        // `listLookups` knows what a template reads only after that.
+        if (fails(scope, node, path) && current === name) return true;
         for (const read of evaluator().listLookups(secondScopeOf(scope), node)) {
           // Reads through `hostvars` and `groups` are not followed.
           if ((read.host ?? read.group) !== undefined) continue;
@@ -61,15 +68,15 @@ export function createTrial(
     }
     return false;
   };
-  const answers = oncePerObject((scope: TemplateScope) =>
-    oncePerKey((name) => failsAsWhole(scope, name)),
+  const cachedAnswers = oncePerObject((scope: TemplateScope) =>
+    oncePerKey((name) => failsOrReadsItself(scope, name)),
   );
   return {
     fails,
     failsAsWhole(scope, name) {
       const value = scope.variables.get(name);
       if (value === undefined || !isListOrMap(value)) return false;
-      return containsTemplate(value) && answers(scope)(name);
+      return containsTemplate(value) && cachedAnswers(scope)(name);
     },
   };
 }

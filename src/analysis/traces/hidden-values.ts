@@ -1,6 +1,11 @@
 /**
- * Ansible sets some variables itself, such as `role_name` or `inventory_hostname`, and a task then does not see a value
- * that the project gives the same name. This file keeps such hidden values out of what a play is said to see.
+ * Ansible sets some variables itself, and a task then does not see a value that the project gives the same name:
+ *
+ *     # group_vars/web.yml
+ *     role_name: frontend    # hidden inside a role, where Ansible sets `role_name`
+ *
+ * This file keeps such hidden values out of what a play is said to see. A *layer* is one map of variables, like this
+ * file of `group_vars`. An *own* name is one that Ansible sets.
  */
 import { byCodePoint } from '../../base/data/order.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
@@ -22,7 +27,10 @@ import { hasName } from '../templates/resolved-variables.js';
 import { mapAt } from '../playbooks/nodes.js';
 import { filterLayer, plainLayer } from '../plays/written-layers.js';
 
-/** Whether the layers set a variable, and Ansible's own value hides it from a task inside or outside a role. */
+/**
+ * Whether the layers set a variable, and Ansible's value hides it. `reader` is `role` for a task in a role, and `task`
+ * for any other.
+ */
 function isHidden(
   inventory: OpenInventory,
   name: string,
@@ -54,7 +62,7 @@ export function withOwnLayer(
   return [...layers, { ...plainLayer('ansible', vars), combines: 'replace' }];
 }
 
-/** Removes the values that a task outside roles does not see. `hidden` has their names. */
+/** Removes from each host the values that a task outside roles does not see. `hidden` has their names. */
 export function withoutHiddenValues(
   inventory: OpenInventory,
   outcome: Outcome<ResolvedInventory>,
@@ -64,14 +72,15 @@ export function withoutHiddenValues(
     .filter((name) => view.hosts.some((host) => hasName(view, host, name)))
     .sort(byCodePoint);
   if (candidates.length === 0) return { ...outcome, hidden: [] };
-  const all = new Set<string>();
+  const hiddenOnAnyHost = new Set<string>();
   const hosts = view.hosts.map((host): ResolvedHost => {
     const layers = layersOf(host, view.inventory);
     const hidden = candidates.filter((name) => isHidden(inventory, name, 'task', layers));
     if (hidden.length === 0) return host;
-    for (const name of hidden) all.add(name);
+    for (const name of hidden) hiddenOnAnyHost.add(name);
     const isVisible = (name: string): boolean => !hidden.includes(name);
     const listLayers = (): readonly Layer[] => layers.map((layer) => filterLayer(layer, isVisible));
+    // A host lists its variables in three ways: those that `compose` gives, the merged ones, and layer by layer.
     return {
       ...host,
       composed: host.composed.filter(({ name }) => isVisible(name)),
@@ -79,5 +88,5 @@ export function withoutHiddenValues(
       ...(host.files && { files: { ...host.files, listLayers } }),
     };
   });
-  return { ...outcome, value: { ...view, hosts }, hidden: [...all] };
+  return { ...outcome, value: { ...view, hosts }, hidden: [...hiddenOnAnyHost] };
 }

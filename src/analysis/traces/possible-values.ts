@@ -1,7 +1,14 @@
 /**
- * Lists what a run may put in the place of the value that a host certainly has for a variable at a step of a play. That
- * can be a `set_fact` with a `when`, the `group_vars` of a group that the host may join, or a file that cannot be read.
- * Values come from *layers*, which are maps of variables; one with a `condition` only may apply.
+ * Lists the values that a run may give a variable in place of the one that a host certainly has:
+ *
+ *     # group_vars/all.yml has `port: 80`
+ *     - set_fact: {port: 8080}
+ *       when: probe is failed    # after this task, `port` is 80, and 8080 is a possible value
+ *
+ * The `group_vars` of a group that the host may join, and a file that cannot be read (a *gap*), may replace a value
+ * too.
+ * Values come from *layers*, which are maps of variables. A layer with a `condition` only may apply, and any other is
+ * certain. A *step* is a task, or the start of a play or role.
  */
 import { findEntry, type Node } from '../../formats/yaml/node.js';
 import { isSameInOrder } from '../../inventory/resolve/key-order.js';
@@ -23,20 +30,23 @@ import type { ScopeLayers } from '../plays/read.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 
 export interface Uncertainty {
-  /** Highest first. Values that equal the result are omitted. */
+  /** Highest first. Values that equal the certain one are omitted. */
   readonly values: readonly PossibleValue[];
   /** What could not be read, and may set the variable. */
   readonly gaps: readonly Gap[];
 }
 
-/** The kinds of layers that Ansible has while it loads a play. */
-const ofPlays = /^(?:role_|play_vars|import_vars|vars_|extra_vars|task vars)/;
+/** The kinds of layers that Ansible has while it loads a play, such as `role_defaults` and `vars_files`. */
+const kindsWhileLoading = /^(?:role_|play_vars|import_vars|vars_|extra_vars|task vars)/;
 
-/** All layers of a host that is seen through a step. While Ansible loads a play, it has none of the inventory. */
+/**
+ * All certain layers of a host at a step, where `host` is the host as that step sees it. While Ansible loads a play, it
+ * has no layers of the inventory.
+ */
 export function layersAt({ inventory }: Plays, step: Step, host: ResolvedHost): readonly Layer[] {
   const { loaded } = inventory;
   const layers = loaded ? layersOf(host, loaded.inventory) : (host.files?.listLayers() ?? []);
-  return step.isLoading ? layers.filter(({ kind }) => ofPlays.test(kind)) : layers;
+  return step.isLoading ? layers.filter(({ kind }) => kindsWhileLoading.test(kind)) : layers;
 }
 
 /** `host` is the host as the step sees it. */
@@ -61,44 +71,45 @@ export function findUncertaintyIn(
   layers: readonly Layer[],
   name: string,
 ): Uncertainty {
-  const result = foldValue(layers, name);
-  const isMerged = result?.kind === 'map' && step.run.interpreter.layers.combines === 'merge';
+  const certainValue = foldValue(layers, name);
+  const isMerged = certainValue?.kind === 'map' && step.run.interpreter.layers.combines === 'merge';
   // The layer that gives the certain value. A merged map has none, since every layer can add to it.
   const winner = isMerged ? undefined : findDecidingLayer(layers, name);
   const { possible } = plays.listLayers(step, host);
-  // The layers that could beat the winner. `fromLayer` later drops the certain ones.
+  // The layers that could beat the winner. `toPossibleValue` later drops the certain ones.
   const rivals = listAbove(winner, possible, () =>
     step.isLoading ? [] : listJoinedLayers(step, host, name, isMerged),
   );
   const isSame = plays.countsKeyOrder ? isSameInOrder : identical;
   const differs = (value: Node | undefined): boolean =>
-    value === undefined || result === undefined || !isSame(value, result);
+    value === undefined || certainValue === undefined || !isSame(value, certainValue);
+  // A layer whose keys are all overwritten adds nothing to a merged map, though it may change the order of the keys.
+  const mayMatter = (layer: PlayLayer): boolean =>
+    !isMerged || plays.countsKeyOrder === true || !isOverwritten(layer, possible.above, name);
   const values = rivals
-    .filter(
-      (layer) =>
-        !isMerged || plays.countsKeyOrder === true || !isCovered(layer, possible.above, name),
-    )
+    .filter(mayMatter)
     .toReversed()
-    .flatMap((layer) => fromLayer(layer, name))
+    .flatMap((layer) => toPossibleValue(layer, name))
     .filter(({ value }) => differs(value));
   // Whether a task may see another value than the certain one.
-  const seesOther = (task: Step): boolean => {
+  const seesOtherValue = (task: Step): boolean => {
     const value = readValue(task, host, plays.nameInAnsible(name));
-    return value.kind !== 'known' || (value.node !== result && differs(value.node));
+    return value.kind !== 'known' || (value.node !== certainValue && differs(value.node));
   };
   // If a task has set the winner, any unread file of the play may have decided its value, and not only a higher one.
   const isSetByTask = winner?.kind === 'set_fact' || winner?.kind === 'include_vars';
   // Nothing beats `-e`, and no task has run while Ansible loads the play.
   const gapsOfRun = winner?.kind === 'extra_vars' || step.isLoading ? [] : listGaps(step.run, host);
   const isStartOfPlay = step.kind === 'play' && !step.isLoading;
-  // The start of a play stands for its tasks outside roles. The values do not count if none of these tasks can see them.
-  const areUnseen =
+  // The start of a play stands for its tasks outside roles. If the play has such tasks, the values count only if one of
+  // them, or the end of the play, may see another value than the certain one.
+  const noTaskSeesValues =
     isStartOfPlay &&
     values.length > 0 &&
     listWorkOutside(step.run, host).length > 0 &&
-    !listOutside(step.run, host).some(seesOther);
+    !listOutside(step.run, host).some(seesOtherValue);
   return {
-    values: areUnseen ? [] : values,
+    values: noTaskSeesValues ? [] : values,
     gaps: withGapsOf(isSetByTask ? [...rivals, ...possible.above] : rivals, gapsOfRun),
   };
 }
@@ -118,14 +129,15 @@ function listAbove(
     kind === winner?.kind &&
     vars.source === winner.vars.source &&
     vars.start === winner.vars.start;
-  const after = (layers: readonly PlayLayer[]): readonly PlayLayer[] =>
+  const afterWinner = (layers: readonly PlayLayer[]): readonly PlayLayer[] =>
     layers.slice(layers.findLastIndex(isWinner) + 1);
-  // A winner in `below` is a default of a role. One in neither list is of the inventory.
+  // `below` has the defaults of roles. A winner that is not among them, and so is in the inventory or in `above`, beats
+  // them all.
   const beatsDefaults = winner !== undefined && !below.some(isWinner);
   return [
-    ...(beatsDefaults ? [] : after(below)),
+    ...(beatsDefaults ? [] : afterWinner(below)),
     ...(above.some(isWinner) ? [] : listJoined()),
-    ...after(above),
+    ...afterWinner(above),
   ];
 }
 
@@ -135,8 +147,8 @@ function withGapsOf(layers: readonly PlayLayer[], gaps: readonly Gap[]): readonl
   return more.length === 0 ? gaps : [...new Set([...more, ...gaps])];
 }
 
-/** Whether certain layers above it replace each key of its map, so that merging it would change nothing. */
-function isCovered(layer: PlayLayer, above: readonly PlayLayer[], name: string): boolean {
+/** Whether the certain layers above `layer` replace each key of its map, so that merging that map changes nothing. */
+function isOverwritten(layer: PlayLayer, above: readonly PlayLayer[], name: string): boolean {
   const value = nodeAt(layer.vars, name);
   if (value?.kind !== 'map' || !above.includes(layer)) return false;
   const maps = above
@@ -149,12 +161,14 @@ function isCovered(layer: PlayLayer, above: readonly PlayLayer[], name: string):
   );
 }
 
-const ofTasks = /^(?:task vars|loop_var|include_vars|set_fact|register|add_host|vars_prompt)$/;
+/** The kinds of layers that a task or a prompt makes. */
+const kindsOfTasks = /^(?:task vars|loop_var|include_vars|set_fact|register|add_host|vars_prompt)$/;
 
 /** The value of a layer that only may apply. Empty for a certain layer, and for one without the variable. */
-function fromLayer(layer: PlayLayer, name: string): PossibleValue | [] {
+function toPossibleValue(layer: PlayLayer, name: string): PossibleValue | [] {
   const { kind, vars, condition } = layer;
   if (condition === undefined) return [];
+  // The key of a `set_fact` may be a template that gives the name, as in `"{{ item }}_port": 80`.
   const { value } =
     findEntry(vars, name) ??
     vars.entries.find(({ key }) => kind === 'set_fact' && mayBe(key, name)) ??
@@ -166,13 +180,13 @@ function fromLayer(layer: PlayLayer, name: string): PossibleValue | [] {
     span: value ?? vars,
     value: value?.kind === 'unknown' ? undefined : value,
     origin: describeLayer(layer) + describeCondition(layer) + describeLimit(layer),
-    isTask: ofTasks.test(kind),
+    isTask: kindsOfTasks.test(kind),
   };
 }
 
 function describeCondition({ kind, condition = '' }: PlayLayer): string {
   if (kind === 'task vars' || kind === 'loop_var') return ', only there';
-  return ofTasks.test(kind) ? '' : `, ${condition}`;
+  return kindsOfTasks.test(kind) ? '' : `, ${condition}`;
 }
 
 function describeLimit({ result }: PlayLayer): string {
@@ -181,7 +195,10 @@ function describeLimit({ result }: PlayLayer): string {
   return isLimited ? ', which exceeds the limit on reads of hostvars' : '';
 }
 
-/** The layers of the groups that the host may join, as far as they would beat its value in the inventory. */
+/**
+ * The layers of the groups that `group_by` or `add_host` may put the host into, as far as they would beat its value in
+ * the inventory.
+ */
 function listJoinedLayers(
   step: Step,
   host: string,

@@ -1,6 +1,11 @@
 /**
- * The variables of plays and roles as they are written, for the rules of `lint` and other questions that need no
- * particular host or run.
+ * Says which variables the plays and roles of a project give their tasks, judging by what is written and without an
+ * inventory. The rules of `lint` ask this. For a play with `vars` and `roles: [web]`, there are two *scopes*: the tasks
+ * of the play see its `vars` and the defaults and `vars/` of `web`, and the tasks of `web` also see that role's
+ * parameters.
+ *
+ * Variables are looked up at a *step*, which is a task or the start of a play or role. `keep(owner, key, compute)` is
+ * the cache of the interpreter that goes through the plays.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -18,8 +23,8 @@ import { listVarsOf, allNames } from '../plays/written-layers.js';
 import { listAllLayers } from '../plays/read.js';
 
 /**
- * Made-up steps for the start of a play and of each role that it may lead to, with the variables that are written for
- * them. The play is not run.
+ * One made-up step for each scope: the start of the play, and of each role that it may lead to. The tasks of the play
+ * are not followed.
  */
 export function listScopes(planned: PlannedPlay): readonly Step[] {
   const opening = openingOf(planned);
@@ -28,29 +33,35 @@ export function listScopes(planned: PlannedPlay): readonly Step[] {
     contentsOf(project, planned.play).scopes.map((scope): Step => {
       const step: Step = { ...opening, ...scope, kind: 'role' };
       return scope.use
-        ? { ...step, scope: roleScope(step, { ...opening.scope, params: listGiven(scope) }) }
+        ? { ...step, scope: roleScope(step, { ...opening.scope, params: listIncludeVars(scope) }) }
         : opening;
     }),
   );
 }
 
-/** The `vars` of the tasks that include a role or one above it. The parameters of the role around such a task beat them. */
-function listGiven(scope: TaskScope): readonly VarsSource[] {
+/**
+ * The `vars` of the `include_role` tasks that lead to a role, lowest precedence first. If such a task is in a role
+ * itself, the parameters of that outer role beat its `vars`.
+ */
+function listIncludeVars(scope: TaskScope): readonly VarsSource[] {
   return listUses(scope).flatMap(({ how, isOfService, node, role }, index) => {
     if (how !== 'include_role' || isOfService) return [];
     return [
       ...listVarsOf(node, 'role_params', role.name),
-      // The role around the task is the use before this one, if there is any.
+      // `listUses` starts at the outermost role, so the role around the task is the one before `index`, if any.
       ...scope.parents.slice(0, index).slice(-1).flatMap(parameters),
     ];
   });
 }
 
-/** The variables that the plays and roles of a project add for any host, each source once and in no order. No play runs. */
+/**
+ * The maps of variables that the plays and roles of a project may add for any host, each once and in no order. `below`
+ * has those that lose to the inventory, which are the defaults of roles, and `above` has the others.
+ */
 export function listPossibleVars(project: Project): ScopeLayers['possible'] {
   const interpreter = openWithoutInventory(project);
   return interpreter.keep(project, listPossibleVars, () => {
-    const all = new Set<PlayLayer>();
+    const layers = new Set<PlayLayer>();
     for (const play of project.plays) {
       const inPlay = listAllLayers(
         listWrittenLayers(openingOf(planForAnyHost(interpreter, play)), otherHost),
@@ -59,15 +70,20 @@ export function listPossibleVars(project: Project): ScopeLayers['possible'] {
         const { defaults, vars, params } = listInside(project, scope);
         return interpreter.layers.load([...defaults, ...vars, ...params], allNames);
       });
-      for (const layer of [...inPlay, ...inRoles]) all.add(layer);
+      for (const layer of [...inPlay, ...inRoles]) layers.add(layer);
     }
     const isBelow = ({ kind }: PlayLayer): boolean => kind === 'role_defaults';
-    const written = [...all].filter(({ kind }) => kind !== 'vars_prompt' && kind !== 'extra_vars');
+    const written = [...layers].filter(
+      ({ kind }) => kind !== 'vars_prompt' && kind !== 'extra_vars',
+    );
     return { below: written.filter(isBelow), above: written.filter((layer) => !isBelow(layer)) };
   });
 }
 
-/** The steps of a play that are written in a file, for any host, by their nodes. This runs the play, so ask it last. */
+/**
+ * Maps the tasks and other nodes of the file `path` to their steps in a play, for any host. This interprets the whole
+ * play, which is slow, so ask cheaper questions first.
+ */
 export function indexPossibleSteps(
   project: Project,
   play: Play,
@@ -80,7 +96,7 @@ export function indexPossibleSteps(
   );
 }
 
-/** Runs a play alone and once, as if its pattern might select any host. */
+/** Interprets a play without the plays before it, as if its pattern might select any host. */
 export function runForAnyHost(interpreter: Interpreter, play: Play): PlayRun {
   return interpreter.keep(play, runForAnyHost, () => planForAnyHost(interpreter, play).run());
 }

@@ -47,6 +47,7 @@ export function mayBeAbsent(task: Task): boolean {
   );
 }
 
+/** Whether a condition has a test such as `path is exists`. */
 export function testsExistence(jinja: string): boolean {
   return /\bis (?:exists|file)\b/.test(jinja);
 }
@@ -56,7 +57,7 @@ export function spanOfName(span: Span, name: string): Span {
   const text = textAt(span);
   const isWhole = (index: number): boolean =>
     !/[\w./-]/.test(text.charAt(index - 1) + text.charAt(index + name.length));
-  // The title of a task comes first, and may have the name too.
+  // In an `include_role` or `import_role` task, skips a first line `name: …`. This title may have the name too.
   const title = /^name:.*\n(?=[^]*_role:)/.exec(text)?.[0] ?? '';
   let index = name === '' ? -1 : text.indexOf(name, title.length);
   while (index >= 0 && !isWhole(index)) index = text.indexOf(name, index + 1);
@@ -121,15 +122,18 @@ export function isMissing(project: Project, named: NamedFile): boolean {
     line.source.path !== source.path || line.end < start || line.start > end;
   const candidates = listCandidates(project, named, listFolders(project));
   const misplaced = listMisplaced(project, named);
-  // The file counts as present if it or a sample of it is in a searched folder, if a path elsewhere ends in its name, if
-  // the name leads into a missing role, if this checkout may lack it on purpose, or if another task may write it.
   const mayBePresent =
+    // The file, or a sample of it, is in a searched folder.
     candidates.some((path) => endings.some((ending) => exists(path + ending))) ||
+    // A path elsewhere ends in its name.
     listNamesakes(project, name).some(
       (path) => !misplaced.includes(path) && !isOfUnrelatedRole(project, path, source.path),
     ) ||
+    // The name leads into a role that is not installed.
     listRoles(project).missing.some((role) => tailOf(name).includes(`/${role}/`)) ||
+    // This checkout may lack it on purpose, as when Git ignores it.
     candidates.some((path) => explainKeptOut(project, path) !== undefined) ||
+    // Another task may write it.
     listWriters(project, name).some(isOfOtherTask);
   return !mayBePresent;
 }
@@ -138,18 +142,24 @@ export function isMissing(project: Project, named: NamedFile): boolean {
 function isOfUnrelatedRole(project: Project, path: string, file: string): boolean {
   const { role } = classifyPath(project, path);
   if (role === undefined) return false;
-  const ownRole = classifyPath(project, file).role;
-  const isFile = (other: string): boolean => isSamePath(project, other, file);
-  // A role may also include a file of tasks that lies outside it.
-  const including = listDistinctScopes(project).filter(({ taskFiles }) => taskFiles.some(isFile));
-  const isPlaybook = project.plays.some(({ node }) => isFile(node.source.path));
+  const roleOfFile = classifyPath(project, file).role;
+  const isNamingFile = (other: string): boolean => isSamePath(project, other, file);
+  // A role may also include a file of tasks that lies outside it. A scope is one use of a role (`use`), or the tasks of
+  // a play outside roles.
+  const includingScopes = listDistinctScopes(project).filter(({ taskFiles }) =>
+    taskFiles.some(isNamingFile),
+  );
+  const isPlaybook = project.plays.some(({ node }) => isNamingFile(node.source.path));
   // Nothing is known to load the file, so any role may.
-  if (ownRole === undefined && including.length === 0 && !isPlaybook) return false;
+  if (roleOfFile === undefined && includingScopes.length === 0 && !isPlaybook) return false;
   // Ansible searches the roles that have or include the file, and all roles that lead to those.
-  const searched = [ownRole ?? [], including.flatMap(({ use }) => use?.role.path ?? [])]
+  const searchedRoles = [
+    roleOfFile ?? [],
+    includingScopes.flatMap(({ use }) => use?.role.path ?? []),
+  ]
     .flat()
     .flatMap((inner) => [...listOuterRoles(project, inner), ...listNamingRoles(project, inner)]);
-  return !searched.some((other) => isSamePath(project, other, role));
+  return !searchedRoles.some((other) => isSamePath(project, other, role));
 }
 
 /** A role, and the roles that name it, also through others, whether or not a play uses them. */
@@ -186,12 +196,13 @@ const listFolders = oncePerObject((project: Project) => [
   ...listPlaybookFolders(project),
 ]);
 
-/** The files of the project and their folders, by their last names. */
+/** The files of the project and all folders above them, by the last part of their paths. */
 const indexPaths = oncePerObject((project: Project) => {
   const paths = new Set([
     ...walkProject(project.files.all, project.root).files,
     ...listProjectFiles(project),
   ]);
+  // The loop also visits the folders that it adds.
   for (const path of paths) paths.add(dirname(path));
   return groupedBy(paths, (path) => basename(path));
 });

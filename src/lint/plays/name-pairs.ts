@@ -3,8 +3,9 @@
  * `max_clients` and one template reads `max_client`, the read is more likely to be the mistake. So the one finding for
  * the pair stands at the name that fewer places have.
  *
- * `never-set.ts` may report the same mistake at the read, and only one of the two findings should be printed. A finding
- * is dropped if one in its `yieldsTo` or `explainedBy` is printed, and is as severe.
+ * `never-set.ts` may report the same mistake at the read ("nothing sets `max_client`"), and only one of the two
+ * findings should be printed. So a finding lists its rivals in `yieldsTo` or `explainedBy`, and is dropped if a rival
+ * is printed that is at least as severe.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -36,6 +37,7 @@ export function joinPairs(
   files: LintedFiles,
   findings: readonly UnreadFinding[],
 ): readonly Foldable[] {
+  // A finding without a pair is its own key, and so stays alone.
   const byPair = groupedBy(findings, (finding) =>
     finding.pair ? `${finding.pair.unread} ${finding.pair.meant}` : finding,
   );
@@ -45,12 +47,15 @@ export function joinPairs(
     if (atSetters.length === 1) return yieldToRead(files, pair, atSetters[0]);
     return (
       reportAtRead(files, pair, atSetters) ??
-      fold(pair, atSetters).map((finding) => yieldToRead(files, pair, finding))
+      printAsOne(pair, atSetters).map((finding) => yieldToRead(files, pair, finding))
     );
   });
 }
 
-/** Lets a hint at a definition give way to a warning of `never-set.ts` that suggests the opposite renaming. */
+/**
+ * Lets the hint "rename `max_clients` to `max_client`" give way to a warning of `never-set.ts` at the read, which
+ * suggests the opposite.
+ */
 function yieldToRead(files: LintedFiles, { unread, meant }: Pair, finding: Foldable): Foldable {
   if (finding.diagnostic.severity !== 'hint') return finding;
   const atRead = listNeverSet(files).get(meant);
@@ -59,7 +64,7 @@ function yieldToRead(files: LintedFiles, { unread, meant }: Pair, finding: Folda
 }
 
 /** Makes the findings at several places that set the name print as one. */
-function fold({ unread, meant }: Pair, atSetters: Findings): readonly Foldable[] {
+function printAsOne({ unread, meant }: Pair, atSetters: Findings): readonly Foldable[] {
   // The finding that remains shows the lines of the others, so it must hide their secrets too.
   const secrets = atSetters.flatMap((finding) => finding.diagnostic.secrets ?? []);
   return atSetters.map((finding) => ({
@@ -69,8 +74,10 @@ function fold({ unread, meant }: Pair, atSetters: Findings): readonly Foldable[]
 }
 
 /**
- * Reports the pair at its read. Undefined unless nothing sets the name that is read, and fewer places read it than set
- * the other. Empty if `never-set.ts` already has a finding there that is at least as severe.
+ * Reports the pair at its read, in place of the findings at the places that set the unread name.
+ * Undefined if the read is not the likely mistake: something sets the name that is read, or that name has no reads, or
+ * at least as many as the other has setters.
+ * Empty if `never-set.ts` already has a finding at the read that is at least as severe.
  */
 function reportAtRead(
   files: LintedFiles,
@@ -85,7 +92,8 @@ function reportAtRead(
     (finding) => finding.pair?.mayBeRead === true || finding.diagnostic.severity === 'hint',
   );
   const neverSet = listNeverSet(files).get(meant)?.diagnostic;
-  if (neverSet !== undefined && (isHint || neverSet.severity !== 'hint')) return [];
+  const isAlreadyReported = neverSet !== undefined && (isHint || neverSet.severity !== 'hint');
+  if (isAlreadyReported) return [];
   const { span, secrets = [] } = atSetters[0].diagnostic;
   const message = `nothing sets \`${meant}\`, while ${atSetters.length} places set \`${unread}\`, which nothing reads${isHint ? ' unless a role that is not installed does' : ''}`;
   const finding = {

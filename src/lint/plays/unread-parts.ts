@@ -1,7 +1,13 @@
 /**
- * Tells the user what `lint` could not check: the playbooks, roles and files that plays need and that could not be
- * read, with one hint for each kind of cause. It also reports the roles that Ansible would not find, and whose place
- * was guessed. A playbook that cannot be parsed gets a finding of its own; `broken-files.ts` reports other such files.
+ * Tells the user what `lint` could not check, with one hint for each kind of cause:
+ *
+ *     roles:
+ *       - mail    # not installed, so its variables are not checked
+ *
+ * A *gap* is such a playbook, role or file, which a play needs and which could not be read. A playbook that cannot be
+ * parsed gets a finding of its own; `broken-files.ts` reports other such files.
+ * The roles that Ansible would not find, and whose folder this tool has guessed, are reported here too.
+ * Hints with the same `fold.key` are later printed as one, whose message `fold.describe` gives.
  */
 import { listRoleUses } from '../../analysis/search/role-uses.js';
 import { adviseOnSettings, dismissGuesses } from '../../analysis/playbooks/needed-setting.js';
@@ -20,7 +26,7 @@ import { listGaps, listInvalidPlaybooks } from './play-gaps.js';
 import { isThirdParty } from './third-party.js';
 import { listUnloadableFiles, mayBeNeverLoaded } from './unloadable-files.js';
 
-/** For each kind of unread part: what the message says of several of them, and the help. */
+/** For each kind of gap that is reported: what the message says of several of them, and the help. */
 const reportedGaps: Readonly<
   Partial<Record<Gap['kind'], readonly [plural: string, help: string]>>
 > = {
@@ -66,7 +72,6 @@ function reportGuesses(project: Project): readonly RuleFinding[] {
   return [...hints.values()];
 }
 
-/** A gap is a playbook, role or file that a play needs, and that could not be read. */
 function reportGaps(project: Project): readonly RuleFinding[] {
   return listGaps(project).flatMap((gap) => {
     const { kind, name, span, message, submodule } = gap;
@@ -88,7 +93,7 @@ function reportGaps(project: Project): readonly RuleFinding[] {
     // The message on a submodule that is not checked out has the command for that, so it needs no help.
     const [plural, help] =
       submodule === undefined ? (reportedGaps[kind] ?? []) : [inAbsentSubmodules];
-    // This program's own roles read no variable that users name.
+    // The other kinds of gaps are not reported. Nor are this tool's own roles, which read no variable that users name.
     if (plural === undefined || name.startsWith('inventory_script.core.')) return [];
     const describe = (names: readonly string[]): string => `${someNames(names)} ${plural}`;
     return {
@@ -101,7 +106,7 @@ function reportGaps(project: Project): readonly RuleFinding[] {
 }
 
 /**
- * Whether an unread part is one of the project's own playbooks, and is not text or not valid YAML. A file that cannot
+ * Whether a gap is one of the project's own playbooks, and is not text or not valid YAML. A file that cannot
  * be opened may be no playbook at all.
  */
 function isBrokenPlaybook(project: Project, { kind, span }: Gap): boolean {

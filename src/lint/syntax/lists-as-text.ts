@@ -4,8 +4,9 @@
  *     ports: "[{% for n in range(3) %}{{ 8080 + n }},{% endfor %}]"
  *     loop: "{{ ports }}"    # three items before 2.19; since then, `ports` stays text
  *
- * The finding is at the value. A read is spared if it parses the text, or if its file tests the type. To save time, only
- * the reads of carriers are followed, which are the variables and keys that may hold such a list.
+ * The rule goes through the places that need a list, and follows each back to the written values that it may get. The
+ * finding is at such a value. A read is spared if it parses the text, or if its file tests the type. To save time, only
+ * the reads of *carriers* are followed, which are the variables and keys that may hold such a list, like `ports`.
  */
 import { spanOfNode, parseText } from '../../analysis/jinja/parse-code.js';
 import { findWrittenUses, isCertain } from '../../analysis/search/uses.js';
@@ -42,11 +43,12 @@ export function findListsAsText(
 ): readonly RuleFinding[] {
   const { project } = files;
   const texts = listParsedJinja(files, hosts);
-  // The texts that may build a list.
-  const built = new Set(texts.filter(mayBuildList));
-  if (built.size === 0) return [];
-  const allCarriers = listCarriers(project, built, texts);
-  const mayCarry = oncePerKey((code) => listWords(code).some((word) => allCarriers.has(word)));
+  const listBuilders = new Set(texts.filter(mayBuildList));
+  if (listBuilders.size === 0) return [];
+  const allCarriers = listCarriers(project, listBuilders, texts);
+  const mentionsCarrier = oncePerKey((code) =>
+    listWords(code).some((word) => allCarriers.has(word)),
+  );
   const origins = openOrigins(files, hosts);
   const listDefinitions = indexDefinitions(files, hosts);
   // The author knows that the value may be text if the file tests its type, or a `set_fact` parses it.
@@ -56,15 +58,9 @@ export function findListsAsText(
       ({ kind, value }) => kind === 'set_fact' && parsesText(value),
     );
   const findings = new Map<string, RuleFinding>();
-  // A read counts wherever it stands, since asking whether a play gets to it would run all plays. The exception is the
-  // value of a variable that nothing reads: a text with no play or task around it (`owners`), under the key `name`.
-  const isUnreadVariable = ({ keys: [name] = [] }: JinjaText, { owners }: Reader): boolean =>
-    name !== undefined &&
-    owners.length === 0 &&
-    !findWrittenUses(project, name, files.sources).some(isCertain);
   for (const parsed of texts.filter(mayReadList)) {
     const { value, span } = parsed.text;
-    if (!built.has(parsed) && !mayCarry(value)) continue;
+    if (!listBuilders.has(parsed) && !mentionsCarrier(value)) continue;
     // An operand is followed to its values if it has a carrier, and the author handles none of its carriers.
     const isWorthFollowing = ({ start, end }: JinjaNode): boolean => {
       const code = value.slice(start + parsed.headerLength, end + parsed.headerLength);
@@ -75,11 +71,28 @@ export function findListsAsText(
     for (const need of listNeeds(parsed, place, origins, isWorthFollowing))
       for (const origin of need.values.filter((node) => staysText(node, need.reader))) {
         const key = keyOfRealSpan(project, origin);
-        if (!findings.has(key) && !isUnreadVariable(parsed.text, place))
+        if (!findings.has(key) && !isUnreadVariable(files, parsed.text, place))
           findings.set(key, { diagnostic: report(origin, need), needsNewCore: true });
       }
   }
   return [...findings.values()];
+}
+
+/**
+ * Whether a text is the value of a variable that nothing reads. A read of a list does not count there. It counts
+ * anywhere else, since asking whether a play gets to it would run all plays.
+ */
+function isUnreadVariable(
+  { project, sources }: LintedFiles,
+  { keys: [name] = [] }: JinjaText,
+  { owners }: Reader,
+): boolean {
+  // `owners` are the play, blocks and task around the text. A variables file has none.
+  return (
+    name !== undefined &&
+    owners.length === 0 &&
+    !findWrittenUses(project, name, sources).some(isCertain)
+  );
 }
 
 /** A quick test for a text that may have a filter or a `for`, or that is the loop of a task. */
@@ -87,7 +100,7 @@ function mayReadList({ text: { value, keys: [key = ''] = [] } }: ParsedJinja): b
   return value.includes('|') || value.includes('for') || loops.has(key);
 }
 
-/** The names and keys that a file tests for their type, as in `ports is string`. */
+/** The names and keys that a file tests for their type, as in `ports is string` or `ports | type_debug`. */
 const listTypeTested = oncePerObject(
   ({ text }: Source): ReadonlySet<string> =>
     new Set(
@@ -120,19 +133,20 @@ function listNeeds(
           values: origins.ofExpression(operand, text, place),
         }
       : [];
-  const needs = listListReads(statements).flatMap(toNeed);
+  const ofOperands = listListReads(statements).flatMap(toNeed);
+  // The rest is about a text that is a loop. `keyword` is the key of the task, the last of `owners`, that has the text.
   const [keyword = ''] = text.keys ?? [];
   const loop = loops.has(keyword) ? nodeAt(place.owners.at(-1), keyword) : undefined;
   // A keyword such as `with_items` also opens the lists in its list, so each of its items may have to be a list.
-  const lists = loop?.kind === 'list' && nestedLoops.includes(keyword) ? loop.items : [loop];
-  const list = lists.find((node) => node === text.span);
-  if (list === undefined) return needs;
+  const loopLists = loop?.kind === 'list' && nestedLoops.includes(keyword) ? loop.items : [loop];
+  const loopList = loopLists.find((node) => node === text.span);
+  if (loopList === undefined) return ofOperands;
   const expression = findSoleOutput({ statements });
   // A loop that is one expression is followed to its values. Any other text may itself be the list in brackets.
   const ofLoop = expression
     ? listSummands(expression).flatMap((operand) => toNeed({ operand, reader: keyword }))
-    : [{ span: list, reader: keyword, values: [list] }];
-  return [...needs, ...ofLoop];
+    : [{ span: loopList, reader: keyword, values: [loopList] }];
+  return [...ofOperands, ...ofLoop];
 }
 
 /** Whether a value is a template that spells a list, which ansible-core 2.19 leaves as text. */

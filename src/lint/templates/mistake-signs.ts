@@ -37,8 +37,8 @@ interface MissingVariable {
 }
 
 /**
- * Returns a function that finds a sign. `mayBeHidden` says whether something that was not read may set variables for a
- * host.
+ * Returns a function that finds a sign, given a missing variable and its definitions in other environments.
+ * `mayBeHidden` says whether a file that could not be read may set variables for a host.
  */
 export function openMistakeSigns(
   files: LintedFiles,
@@ -46,26 +46,30 @@ export function openMistakeSigns(
   mayBeHidden: (host: HostLayers) => boolean,
 ): (missing: MissingVariable, ofOtherEnvironments: readonly Definition[]) => Sign | undefined {
   const { values, findWinner } = listTemplated(linted);
-  const isUnread = unreadTester(files);
+  const isReadByNothing = unreadTester(files);
+  // Maps each name that a template needs to the similar names that the inventory sets.
   const nearNames = once(() =>
     openNearNames(
       [...new Set(values.flatMap(({ entry }) => listNeeded(entry.value)).map(({ name }) => name))],
       new Set(listVariables(files, linted).map(({ name }) => name)),
     ),
   );
-  // Looks for a similar variable that one of the hosts has, and that nothing reads. The value that needs the missing
-  // variable does not count. Neither does a name with another word, if something unread may set the missing one.
+  // The first sign: a similar variable that one of the hosts has, and that nothing reads.
   const findSimilar = ({ name, value, hosts }: MissingVariable): Sign | undefined => {
     const similar = nearNames()(name).filter((near) => isSimilar(name, near));
-    for (const other of similar.slice(0, maxSimilar))
-      for (const host of other.name === value.name ? [] : hosts) {
-        const entry = findWinner(host, other.name);
-        if (entry === undefined || (other.difference === 'other word' && mayBeHidden(host)))
+    for (const candidate of similar.slice(0, maxSimilar)) {
+      // The variable whose template needs the missing one is no misspelling of it.
+      if (candidate.name === value.name) continue;
+      for (const host of hosts) {
+        const entry = findWinner(host, candidate.name);
+        // Another word, as in `db_main_port` for `db_main_host`, is too weak a sign if a file could not be read.
+        if (entry === undefined || (candidate.difference === 'other word' && mayBeHidden(host)))
           continue;
-        if (!isUnread({ name: other.name, entry })) break;
-        const place = { span: spanOf(entry), message: `nothing reads \`${other.name}\`` };
-        return { help: didYouMean(other.name), place };
+        if (!isReadByNothing({ name: candidate.name, entry })) break;
+        const place = { span: spanOf(entry), message: `nothing reads \`${candidate.name}\`` };
+        return { help: didYouMean(candidate.name), place };
       }
+    }
     return undefined;
   };
   // The second sign does not count if other hosts here have the variable. Nor does it for the variable of a role that is
@@ -77,14 +81,16 @@ export function openMistakeSigns(
       : findElsewhere(missing, ofOtherEnvironments));
 }
 
+/** The second sign: another environment sets the variable. `others` are those definitions. */
 function findElsewhere(
   { name, hosts }: MissingVariable,
   others: readonly Definition[],
 ): Sign | undefined {
-  const unread = hosts.flatMap(({ layers }) => layers.filter(({ isUnread }) => isUnread));
-  const encrypted = new Set(unread.map(({ vars }) => placeInFolder(vars.source.path)));
-  // An environment for development often has in plain text what the others encrypt. So a vault is likely to have the
-  // name if it has the word `vault`, or if the other environment's file is encrypted in this one.
+  const unreadFiles = hosts.flatMap(({ layers }) => layers.filter(({ isUnread }) => isUnread));
+  const encrypted = new Set(unreadFiles.map(({ vars }) => placeInFolder(vars.source.path)));
+  // An environment for development often has in plain text what the others encrypt. So an encrypted file here is likely
+  // to set the variable if its name has the word `vault`, or if the file that sets it in the other environment is
+  // encrypted in this one.
   const isInVault =
     (encrypted.size > 0 && wordsOf(name).includes('vault')) ||
     others.some(({ span }) => encrypted.has(placeInFolder(span.source.path)));

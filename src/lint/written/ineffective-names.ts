@@ -1,6 +1,9 @@
 /**
- * Finds variables whose name keeps the value from arriving. Either Ansible sets that name itself, like `group_names`, and
- * replaces the value. Or it is a setting without its prefix, like `become_user` for `ansible_become_user`.
+ * Finds variables whose name keeps their value from having an effect:
+ *
+ *     group_names: [web]    # Ansible sets this name itself (an *own* name), and replaces the value
+ *     become_user: app      # a setting without its prefix, for `ansible_become_user`
+ *
  * A replaced value is not reported if only `hostvars` or an expression of the inventory reads it, and can still get it.
  */
 import { findWrittenUses, isUsed, lineAround, type Use } from '../../analysis/search/uses.js';
@@ -26,6 +29,7 @@ export function findIneffectiveNames(
   files: LintedFiles,
   { hosts }: Partial<ProjectInputs>,
 ): readonly Foldable[] {
+  // An entry with a YAML anchor may be there only for its aliases.
   const variables = listVariables(files, hosts).filter(
     ({ name, entry }) => (isOwnName(name) || settings.test(name)) && !holdsAnchor(entry),
   );
@@ -56,13 +60,7 @@ function checkOwnName(
   files: LintedFiles,
 ): readonly Diagnostic[] {
   const { project } = files;
-  const scannedPaths = new Set(files.scanned.map(({ root }) => root.source.path));
-  // The sources that may have expressions: typed inventories, and the settings of plugins.
-  const expressionFiles = new Set(
-    files.sources
-      .filter((source) => !scannedPaths.has(source.path) || findKind(source) === 'dynamic')
-      .map(({ path }) => path),
-  );
+  const expressionFiles = listExpressionFiles(files);
   // `isSetOnTop` says whether Ansible's value beats all others for a read in a `role`, in a `task` outside roles, or
   // through `hostvars`. A name such as `role_name` is replaced only in roles, so it counts only if all its reads are
   // there.
@@ -79,14 +77,16 @@ function checkOwnName(
     isSetOnTop(name, 'role') &&
     !isSetOnTop(name, 'hostvars') &&
     uses.some(({ span }) => textAt(lineAround(span)).includes('hostvars'));
+  // Matches the name in an expression, but not as the key in `name: value`.
   const mentionButNoKey = new RegExp(`\\b${name}\\b(?!["']?:)`);
   const mayArrive =
     arrivesInHostvars ||
     files.sources.some(({ path, text }) => expressionFiles.has(path) && mentionButNoKey.test(text));
   const [read] = reads;
+  // The value is of use if it may arrive somewhere, and no task reads the name in vain.
   if (mayArrive && read === undefined) return [];
   const message = `Ansible sets \`${name}\` itself, so ${isOnlyInRoles ? 'roles' : 'tasks'} never see this value`;
-  // Some of Ansible's names lose to `host_vars`, so the layer of each place decides.
+  // For some names, a value in `host_vars` beats Ansible's, so each place is judged by the kind of file it is in.
   return places
     .filter(({ layer }) => isHiddenByAnsible(name, 'role', () => [layer]))
     .map(({ entry }) =>
@@ -95,6 +95,19 @@ function checkOwnName(
         help: advice[name] ?? 'give it another name, or remove it',
       }),
     );
+}
+
+/**
+ * The paths of the inventory's sources that may have expressions: typed inventories, and the settings of plugins such
+ * as `constructed`. `scanned` has the files in Ansible's own formats, and so no typed inventory.
+ */
+function listExpressionFiles({ scanned, sources }: LintedFiles): ReadonlySet<string> {
+  const scannedPaths = new Set(scanned.map(({ root }) => root.source.path));
+  return new Set(
+    sources
+      .filter((source) => !scannedPaths.has(source.path) || findKind(source) === 'dynamic')
+      .map(({ path }) => path),
+  );
 }
 
 /** Checks the places that set a setting without its prefix. */

@@ -1,6 +1,9 @@
 /**
- * Finds out whether the `when` or the loop of a task fails, as `when: port > 80` does if `port` is not defined, and
- * which variables they lack. A condition is *open* if it could not be decided, which may be because it fails.
+ * Finds out whether the `when` or the loop of a task fails on a host, as `when: port > 80` does if `port` is not
+ * defined, and which variables they lack. The result is a `Fault`, a reason why the task fails.
+ * The parameter `open` has the conditions of the task that could not be decided, perhaps because they fail. Each is a
+ * `Doubt`: a `when` of the task or of an include around it, or something else, such as whether a handler is notified.
+ * A `TaskJob` is the task (`step`) on the host, with the engine that evaluates its templates.
  */
 import { isRedacted } from '../../../base/secrecy/secrecy.js';
 import type { Node } from '../../../formats/yaml/node.js';
@@ -15,7 +18,10 @@ import { findWrongInCondition } from './wrong-words.js';
 import type { TaskJob } from '../job.js';
 import { isSpelledOut } from '../../host-files/name-culprit.js';
 
-/** The fault of the first open `when` of a task, if nothing else is in doubt. */
+/**
+ * The fault of the first open `when` of a task. Undefined if any open condition is not a `when` of this task, since
+ * Ansible then may not get as far.
+ */
 export function findFailingCondition(
   job: TaskJob,
   scope: TemplateScope,
@@ -30,9 +36,10 @@ export function findFailingCondition(
   return failure && toExpressionFault(job, failure, first.written);
 }
 
-/** The errors that Ansible has too. The others are limits of ours. */
+/** The failures that Ansible has too. The others come from the limits of this tool. */
 const realErrors: ReadonlySet<FileFailure['kind']> = new Set(['undefined', 'type', 'value']);
 
+/** Evaluates a condition, and returns its failure if Ansible would fail on it too. */
 function evaluateCondition(
   { engine }: TaskJob,
   scope: TemplateScope,
@@ -45,7 +52,8 @@ function evaluateCondition(
     // Only a failure has a `kind`.
     return 'kind' in result && realErrors.has(result.kind) ? { ...result, place } : undefined;
   }
-  // It cannot be parsed. That is a syntax error only without delimiters, where Ansible takes it for one expression.
+  // The condition cannot be parsed. That is a syntax error only if it has no delimiters such as `{{`, since Ansible
+  // then takes it for one expression. Rendering it in braces gives the error.
   if (condition.kind !== 'string' || isRedacted(condition)) return undefined;
   if (condition.value.trim() === '' || /\{[{%#]|\}\}/.test(condition.value)) return undefined;
   const result = engine.renderText(scope, `{{ ${condition.value} }}`);
@@ -68,12 +76,16 @@ function toExpressionFault(job: TaskJob, failure: FileFailure, code: string | un
   return expressionFault(describeFailure(job, failure), job.step.node, { code, missingNames });
 }
 
-/** In a comparison: the undefined names on which the open conditions of a task fail, if a run gets to them. */
+/**
+ * The undefined names on which the open conditions of a task fail, if a run gets to them. They are listed only while
+ * `diff` compares two revisions (`isCompared`).
+ */
 export function listMissingInConditions(
   { engine, scopes, step }: TaskJob,
   scope: TemplateScope,
   open: readonly Doubt[],
 ): readonly string[] {
+  // `unsetAt` has the names that the task has read, and that nothing sets.
   if (!engine.isCompared || scopes.unsetAt(step).size === 0) return [];
   return open.flatMap(({ when }) => {
     const expression = when?.step === step ? parseWhen(when.node) : undefined;
@@ -88,7 +100,10 @@ export function listSubjects(failure: FileFailure | undefined): readonly string[
   return name === undefined ? [] : [name];
 }
 
-/** Of the names and keys that a task lacks, keeps the variables whose names are safe to show. */
+/**
+ * Of the names and keys that a task lacks, keeps the variables that nothing sets. A name must also be written in the
+ * code, since a computed one may reveal a secret.
+ */
 export function keepUndefined(
   { engine, scopes, step }: TaskJob,
   names: Iterable<string>,

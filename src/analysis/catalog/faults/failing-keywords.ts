@@ -1,9 +1,12 @@
 /**
- * Finds a keyword that cannot be evaluated. From ansible-core 2.19 on, `delegate_to` fails even if the task is skipped:
+ * Finds a keyword of a task on which Ansible fails, because its template cannot be evaluated:
  *
  *     - command: drain
- *       delegate_to: "{{ groups['balancers'][0] }}"
+ *       delegate_to: "{{ groups['balancers'][0] }}"    # fails if there is no such group
  *       when: "'balancers' in groups"
+ *
+ * From ansible-core 2.19 on, `delegate_to` is evaluated before `when`, so this task fails although it would be skipped.
+ * A `TaskJob` is one task on one host, with the engine that evaluates its templates.
  */
 import { isRedacted } from '../../../base/secrecy/secrecy.js';
 import { textOf } from '../../playbooks/fields.js';
@@ -27,6 +30,7 @@ export function delegatesFirst({ engine, step }: TaskJob): boolean {
   );
 }
 
+/** The failure of the first of `keywords` that fails with the variables in `scope`. */
 export function findFailingKeyword(
   job: TaskJob,
   scope: TemplateScope,
@@ -38,7 +42,8 @@ export function findFailingKeyword(
   for (const key of keywords) {
     const node = findKeyword(step, key);
     if (node === undefined) continue;
-    // Reading adds to `failures`. `excused` has the undefined names and keys that it has met.
+    // `read` evaluates the keyword, and appends to `failures` if that fails. `excused` has the undefined names and keys
+    // that it has met.
     const { excused } = engine.observe(() => read(node, [key]));
     const [message] = failures;
     if (message === undefined) continue;

@@ -1,4 +1,11 @@
-/** The fault of a call that always reports a change, and notifies a handler which its play does not have. */
+/**
+ * Finds out whether a task fails because it notifies a handler that its play does not have:
+ *
+ *     - command: reload-rules
+ *       notify: restart firewal
+ *
+ * Only a task that always reports a change counts. A `Call` is the task with its arguments on one host.
+ */
 import { stringsOf } from '../../playbooks/fields.js';
 import { handlersOfPlay } from '../../playbooks/handlers.js';
 import { isTemplated } from '../../jinja/name-pattern.js';
@@ -36,7 +43,10 @@ function alwaysChanges({ module, args, keywords }: Call): boolean {
   );
 }
 
-/** The handlers of all services share one play, so that of one service lacks the others. */
+/**
+ * Whether the play may have a handler of this name. A play that stands for one service of a typed inventory may have
+ * any: in a real run, it also gets the handlers of all other services.
+ */
 function mayHaveHandler({ run, play }: Step, name: string): boolean {
   const { keep, project } = run.interpreter;
   return (

@@ -1,6 +1,8 @@
 /**
  * Finds the *wrong words* of a task: a module, argument, choice, filter or test that the installed ansible-core does
- * not have, as in `state: restart` or `{{ port | itn }}`. Each gives the call a fault.
+ * not have, as in `state: restart` or `{{ port | itn }}`. Each becomes a `Fault`, a reason why the task fails or may
+ * fail.
+ * A `TaskStep` is the task at one place in a play. A `Call` has its arguments as they are evaluated for a host.
  */
 import { oncePerObject } from '../../../base/data/memo.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
@@ -27,14 +29,14 @@ const vocabularyOf = oncePerObject(({ project, controller }: Interpreter) =>
 );
 
 /** These run on the controller, and refuse an argument before there is a result for `failed_when` to judge. */
-const pureActions =
+const controllerActions =
   /^(?:assert|debug|fail|group_by|include_vars|meta|pause|reboot|set_stats|wait_for_connection)$/;
 
 export function listWrongWords(step: TaskStep, call: Call): readonly Fault[] {
   const words = [
-    findWrongInTask(step),
+    findWrongPluginInTask(step),
     findWrongInTemplate(step, call),
-    ...checkAt(step, {
+    ...checkModuleCall(step, {
       keys: [...call.args].flatMap(([key, value]) => (isPassed(key, value) ? key : [])),
       listValues: (key) => listLiterals(call.args.get(key)),
     }),
@@ -42,12 +44,16 @@ export function listWrongWords(step: TaskStep, call: Call): readonly Fault[] {
   return words.flatMap((word) => toWordFault(step, word) ?? []);
 }
 
-/** Ansible resolves a module when it loads the task, so no condition or tag spares it. */
+/**
+ * The fault of a module that certainly does not exist. Ansible resolves a module when it loads the task, so no
+ * condition or tag spares it.
+ */
 export const findUnknownModule = oncePerObject((step: TaskStep): Fault | undefined =>
-  toWordFault(step, checkAt(step, { keys: [], listValues: () => [] }).find(isCertain)),
+  // Without arguments, only the name of the module is checked.
+  toWordFault(step, checkModuleCall(step, { keys: [], listValues: () => [] }).find(isCertain)),
 );
 
-/** The first condition of a task that Ansible evaluates may name a filter that it lacks. */
+/** The fault of a wrong filter or test in a condition of a task. */
 export function findWrongInCondition(step: TaskStep, condition: Node): Fault | undefined {
   return toWordFault(step, findWrongInText(step, condition, 'expression'));
 }
@@ -55,7 +61,8 @@ export function findWrongInCondition(step: TaskStep, condition: Node): Fault | u
 /** Undefined if the task is meant for another version of ansible-core, which has the word. */
 function toWordFault({ run, node }: TaskStep, word: WrongWord | undefined): Fault | undefined {
   if (word === undefined || isForOtherVersion(run.project, word, node)) return undefined;
-  const givesResult = 'module' in word && !pureActions.test(word.module);
+  // A module reports a wrong argument or choice as a failed result, which `failed_when` can overrule.
+  const givesResult = 'module' in word && !controllerActions.test(word.module);
   return toFault({ kind: 'wrong word', word }, node, { isCertain: isCertain(word), givesResult });
 }
 
@@ -71,9 +78,10 @@ function isCertain(word: WrongWord): boolean {
 }
 
 /**
- * The wrong words among the module of a task and the given arguments. A module whose name is a template is not checked.
+ * The wrong words among the module of a task and the given arguments. Neither `include` nor a module whose name is a
+ * template is checked.
  */
-function checkAt(step: TaskStep, args: CheckedCall['args']): readonly WrongWord[] {
+function checkModuleCall(step: TaskStep, args: CheckedCall['args']): readonly WrongWord[] {
   const { writtenModule, module } = callOf(step.task);
   if (module === 'include' || !/^[\w.]+$/.test(module)) return [];
   const { search } = step.scope;
@@ -93,8 +101,10 @@ function checkAt(step: TaskStep, args: CheckedCall['args']): readonly WrongWord[
  * Whether the module certainly gets an argument of this name. A value that only a run knows as a whole may be `omit`.
  */
 function isPassed(key: string, value: Argument): boolean {
-  const isOneHole = value.kind === 'leaf' && value.segments.every((part) => !('text' in part));
-  return !isTemplated(key) && !isOneHole;
+  // A `leaf` is a scalar. Its `segments` are its parts, of which the known ones have a `text`.
+  const isWhollyUnknown =
+    value.kind === 'leaf' && value.segments.every((part) => !('text' in part));
+  return !isTemplated(key) && !isWhollyUnknown;
 }
 
 /** The texts of an argument, or of the items of its list, that are known and no secrets. */
@@ -111,7 +121,7 @@ function listLiterals(value: Argument | undefined): readonly string[] {
  * A wrong filter or test in the arguments, or in the first condition of `assert` and of each keyword that judges the
  * result.
  */
-const findWrongInTask = oncePerObject((step: TaskStep): WrongWord | undefined => {
+const findWrongPluginInTask = oncePerObject((step: TaskStep): WrongWord | undefined => {
   const { entries, freeForm } = callOf(step.task);
   const values = [
     ...entries.filter(({ key }) => key !== 'that').map(({ value }) => value),
@@ -138,8 +148,9 @@ function findWrongInText(
  * `variable_start_string`, is not checked.
  */
 function findWrongInTemplate(step: TaskStep, { module, files, args }: Call): WrongWord | undefined {
-  const [{ source } = {}, second] = module === 'template' ? files : [];
-  if (source === undefined || second || [...args.keys()].some((key) => key.endsWith('_string')))
+  if (module !== 'template' || files.length !== 1) return undefined;
+  const source = files[0]?.source;
+  if (source === undefined || [...args.keys()].some((key) => key.endsWith('_string')))
     return undefined;
   const { interpreter } = step.run;
   const text = interpreter.project.files.readIf(source)?.text ?? '';

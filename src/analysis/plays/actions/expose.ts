@@ -1,9 +1,11 @@
 /**
- * Ansible *exposes* the defaults and `vars/` of some roles to all later tasks of the play. This file records which roles
- * an include adds to these: its own role if it has `public: true`, and those that the included file or role imports. It is
- * enough that one host runs the include; all hosts then see the variables.
+ * Ansible *exposes* the defaults and `vars/` of some roles to all later tasks of the play. This file records which
+ * roles an include adds to these: its own role if it is public, and the roles that the included file or role imports.
  *
- * The record is a *write*: a change that later steps see. Its *doubts* are the conditions for it that only a run decides.
+ *     - include_role: {name: db, public: true}
+ *     - debug: var=db_port    # sees the defaults of `db`
+ *
+ * It is enough that one host runs the include; all hosts then see the variables.
  */
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { stringAt } from '../../playbooks/fields.js';
@@ -17,9 +19,13 @@ import type { Exposure, PlayRun, Scope, TaskStep } from '../trace.js';
 import { countWrite, listArriving } from '../writes.js';
 import type { Target } from './find-targets.js';
 
-/** `target` is the file or role that the task includes. `time` is that of the first step in it. */
+/**
+ * Adds what an include exposes to `run.exposures`. `target` is the file or role that the task includes, and `time` is
+ * the position in the run of the first step in that target.
+ */
 export function exposeTarget(task: TaskStep, time: number, scope: Scope, target: Target): void {
   const { run } = task;
+  // These only cache: `keep` under a key, `sharing.once` for all hosts, and `sharing.share` for hosts that are alike.
   const { keep, sharing } = run.interpreter;
   const exposures = keep(
     target.use ?? task.node,
@@ -27,15 +33,17 @@ export function exposeTarget(task: TaskStep, time: number, scope: Scope, target:
     () => listExposures(task, scope, target),
   );
   if (exposures.length === 0) return;
-  // A step sees only the writes with a smaller time, and the first step of the target must see this one.
+  // A step sees only what was recorded at a smaller time, and the first step of the target must see these roles.
   const step = { ...task, scope, time: time - 0.5 };
   const isReachedByAnyHost = sharing.once(() => listArriving(step).length > 0);
-  const listMarked = sharing.once(noteLoads(run, exposures, isReachedByAnyHost));
+  const listWithRepeatsMarked = sharing.once(recordLoads(run, exposures, isReachedByAnyHost));
   const effects = sharing.share((host) => {
-    // A host that does not enter the target may still see the roles if another host does. `ownDoubt` says "may".
+    // The *doubts* are the conditions for entering the target that only a run decides, or undefined if the host does
+    // not enter. It still may see the roles if another host enters, and `ownDoubt` stands for that condition.
     const doubts = findEntryDoubts(step, host) ?? (isReachedByAnyHost() ? [ownDoubt] : undefined);
-    return doubts ? listMarked().map((change) => ({ change, doubts })) : [];
+    return doubts ? listWithRepeatsMarked().map((change) => ({ change, doubts })) : [];
   });
+  // `effects` is evaluated when a later step reads a variable. `guesses` is the answer that needs no evaluation.
   run.exposures.push(countWrite({ step, effects, guesses: () => exposures, isShared: true }));
 }
 
@@ -54,14 +62,15 @@ function listExposures(
   if (!task.action.startsWith('include') && !hasLateName(step)) return [];
   const mayImport =
     path !== undefined && project.files.readIf(path, (text) => text.includes('import_'));
-  const ofFile = mayImport ? linksOfFile(placeOf(step), search, path) : undefined;
-  const links = use ? linksOf(project, play, use) : ofFile;
+  const linksInFile = mayImport ? linksOfFile(placeOf(step), search, path) : undefined;
+  // `links` has the roles that the included role or file names. Its `calls` are the tasks that import or include one.
+  const links = use ? linksOf(project, play, use) : linksInFile;
   const imported = links ? listImports(project, play, links).map((call) => call.use) : [];
-  const direct = new Set(use ? [use] : ofFile?.calls.map((call) => call.use));
+  const namedDirectly = new Set(use ? [use] : linksInFile?.calls.map((call) => call.use));
   return (use ? [...imported, use] : imported)
     .map((role): Exposure => ({
       use: role,
-      isNested: !direct.has(role),
+      isNested: !namedDirectly.has(role),
       ...exposeRole(project, play, role),
     }))
     .filter(({ defaults, vars }) => defaults.length + vars.length > 0);
@@ -74,21 +83,21 @@ type IsLoaded = () => boolean;
  * Records that a task loads the roles of `exposures`; `isLoaded` says whether any host gets to that task. The returned
  * function gives `exposures`, with `isRepeated` on each nested import that the play or an earlier task has loaded too.
  */
-function noteLoads(
+function recordLoads(
   run: PlayRun,
   exposures: readonly Exposure[],
   isLoaded: IsLoaded,
 ): () => readonly Exposure[] {
   const { project, keep } = run.interpreter;
   // For each use of a role, its loads in the order of the run. The imports of the play itself are always loaded.
-  const loadsByUse = keep(run.exposures, noteLoads, () => {
+  const loadsByUse = keep(run.exposures, recordLoads, () => {
     const imports = listImports(project, run.play, linksOf(project, run.play));
     return new Map(imports.map(({ use }): [RoleUse, IsLoaded[]] => [use, [() => true]]));
   });
   const markers = exposures.map((exposure) => {
     const loads = memo(loadsByUse, exposure.use, () => []);
     const position = loads.push(isLoaded) - 1;
-    // The search ends at this load, so that later ones are not evaluated.
+    // Whether a host gets to an earlier load. The search ends at this load, so that later ones are not evaluated.
     const wasLoadedBefore = (): boolean =>
       loads.findIndex((isReached, index) => index === position || isReached()) < position;
     return () => (exposure.isNested && wasLoadedBefore() ? asRepeated(exposure) : exposure);

@@ -1,6 +1,6 @@
 /**
- * The functions that the interpreter of plays calls for the tasks which change what later tasks see, by the name of their
- * module. Any other task only becomes a step.
+ * Maps the modules that change what later tasks see, such as `set_fact`, to the functions that simulate them while this
+ * tool goes through a play. A task with any other module is only recorded.
  */
 import type { Action } from '../trace.js';
 import { addHost, groupBy } from './groups.js';
