@@ -36,18 +36,21 @@ const listWrittenSecrets = oncePerObject(({ text }: Source) => findWrittenSecret
 export function nameFinding(finding: RuleFinding, isSecret: (span: Span) => boolean): FindingNames {
   const { diagnostic, fold } = finding;
   const { code, span, forGate } = diagnostic;
-  const { subject: kind } = recordOf(code);
-  // The subject that the rule itself has given. Without one, the text at the place of the finding is tried.
-  const stated = forGate?.subject ?? (kind === 'fold' ? fold?.name : undefined);
-  const text = stated ?? unquote(textAt(span).trim()).replaceAll(/\s+/g, ' ');
-  const shape = kind === 'handler' ? handlerShape : nameShape;
-  const isName = (stated !== undefined || pointsAtName(kind, span)) && shape.test(text);
+  const { subject: subjectKind } = recordOf(code);
+  // The subject that the rule itself has given, perhaps as the name by which similar findings are folded into one.
+  // Without it, the text at the place of the finding is tried.
+  const statedSubject = forGate?.subject ?? (subjectKind === 'fold' ? fold?.name : undefined);
+  const text = statedSubject ?? unquote(textAt(span).trim()).replaceAll(/\s+/g, ' ');
+  const shape = subjectKind === 'handler' ? handlerShape : nameShape;
+  const isName =
+    (statedSubject !== undefined || pointsAtName(subjectKind, span)) && shape.test(text);
   const meant = findMeant(finding);
-  const hasSuggestion = (isName || kind === 'suggestion') && shape.test(meant ?? '');
+  const hasSuggestion = (isName || subjectKind === 'suggestion') && shape.test(meant ?? '');
+  // A subject that the rule has stated is not copied from the place, so a secret that is written there does not count.
   const mayShow =
     (isName || hasSuggestion) &&
     !isSecret(span) &&
-    (stated !== undefined || !liesInSecret(diagnostic));
+    (statedSubject !== undefined || !liesInSecret(diagnostic));
   return {
     text,
     isName,
@@ -56,6 +59,7 @@ export function nameFinding(finding: RuleFinding, isSecret: (span: Span) => bool
   };
 }
 
+/** The name that was probably meant: the text of the first suggested edit, or else what the rule has noted. */
 function findMeant({ diagnostic, pair, meant }: RuleFinding): string | undefined {
   const [suggested] = diagnostic.suggestions ?? [];
   return suggested ? unquote(suggested.replacement.trim()) : (pair?.meant ?? meant);
@@ -69,6 +73,7 @@ function liesInSecret(finding: Diagnostic): boolean {
   );
 }
 
+/** Whether the record of the code promises that the text at the span is a name. A `top key` must start its line. */
 function pointsAtName(kind: Subject, { source, start }: Span): boolean {
   if (kind === 'top key') return source.text[start - 1] === '\n';
   return kind === 'place' || kind === 'handler';

@@ -1,7 +1,10 @@
 /**
- * Merges a typed inventory with the other sources that `ansible.cfg` names, so that `lint` checks
- * those too. Whatever is wrong with them is a warning, and a missing Ansible is a note.
- * Loads late: most typed inventories are the only source.
+ * Merges a typed inventory with the other sources that `ansible.cfg` names, so that `lint` checks those too:
+ *
+ *     inventory = inventory.yml,legacy.ini    # `legacy.ini` is another source
+ *
+ * Whatever is wrong with the other sources is a warning, and a missing Ansible is a note.
+ * This module is imported on demand, since most typed inventories are the only source.
  */
 import type { OpenOptions } from '../analysis/analysis.js';
 import { findAnsible } from '../ansible/ask/start-driver.js';
@@ -40,17 +43,21 @@ export async function mergeOtherSources(
 ): Promise<OtherSources> {
   const request = { ...options, sources: environment.sources };
   const merge = ({ loaded, resolved }: Resolution): Promise<Outcome<OpenInventory>> => {
-    const alone = { value: openTyped(files, loaded, { whole: resolved }), diagnostics: [] };
-    return loadMixed(alone, request, new Map());
+    const typedOnly = { value: openTyped(files, loaded, { whole: resolved }), diagnostics: [] };
+    return loadMixed(typedOnly, request, new Map());
   };
   // The rules see the disabled hosts too. A second merge without them shows which ones another source still lists.
-  const others = describeOtherSources(await merge(withDisabledHosts(resolution)), environment);
+  const otherSources = describeOtherSources(
+    await merge(withDisabledHosts(resolution)),
+    environment,
+  );
   const disabled = listLeftOut(resolution.loaded.inventory);
-  if (others.merged === undefined || disabled.length === 0 || enablesPlugin(files.config()))
-    return others;
+  // Our inventory plugin, if it is enabled, keeps a disabled host out even if another source lists it.
+  if (otherSources.merged === undefined || disabled.length === 0 || enablesPlugin(files.config()))
+    return otherSources;
   const listed = new Set((await merge(resolution)).value.listHosts());
   const stillListed = disabled.filter(({ name }) => listed.has(name)).map(reportStillListed);
-  return { ...others, warnings: [...others.warnings, ...stillListed] };
+  return { ...otherSources, warnings: [...otherSources.warnings, ...stillListed] };
 }
 
 function reportStillListed(host: Host): Diagnostic {
@@ -81,13 +88,15 @@ export function describeOtherSources(
     // Each typed inventory is checked on its own.
     .filter(({ span }) => !typed.includes(span.source.path))
     .map((finding) => (lacksAnsible && isSourceLeftOut(finding) ? asHint(finding) : finding));
-  const isGap = (finding: Diagnostic): boolean =>
+  const isAboutUnreadSource = (finding: Diagnostic): boolean =>
     isSourceLeftOut(finding) ||
     (['import/ansible-failed', 'import/needs-running'].includes(finding.code) &&
       sources.some((source) => isWithin(source, finding.span.source.path)));
   return {
     merged: value.merged && value,
-    gaps: findings.filter(isGap).flatMap((finding) => withLintLevel(finding, levels) ?? []),
-    warnings: findings.filter((finding) => !isGap(finding)),
+    gaps: findings
+      .filter(isAboutUnreadSource)
+      .flatMap((finding) => withLintLevel(finding, levels) ?? []),
+    warnings: findings.filter((finding) => !isAboutUnreadSource(finding)),
   };
 }

@@ -1,6 +1,10 @@
 /**
  * Finds the lines to delete when `--fix` removes one key of a YAML block map: the key, its value and the comments that
- * belong to it. Uses only the text.
+ * belong to it. It uses only the text. To remove `port`, all three of these lines go:
+ *
+ *     # The old port.
+ *     port: 80
+ *       # Until May.
  */
 import {
   isLineBreak,
@@ -35,7 +39,7 @@ interface BlockKey {
   readonly isNextRemoved: boolean;
 }
 
-/** The lines to remove. `isFollowed` is true if the line directly below them is kept. */
+/** The lines to remove. `isFollowed` is true if a line of the same map stands directly below them, and is kept. */
 export type BlockRange = RangeEdit & { readonly isFollowed: boolean };
 
 /** The lines to remove with a key; undefined if they contain anything else. */
@@ -45,6 +49,7 @@ export function blockRange(
 ): BlockRange | undefined {
   const line = lineAt(text, key.start);
   const column = key.start - line.start;
+  // The key must be the first on its line.
   if (line.key?.column !== column) return undefined;
   if (line.dashes.length > 0) {
     // The key starts a list item, as in `- name: x`. The next key moves up to the dash, provided that only white space precedes it.
@@ -52,8 +57,8 @@ export function blockRange(
       ? { start: key.start, end: nextKey.start, text: '', isFollowed: true }
       : undefined;
   }
-  const rest = skipBlanks(text, valueEnd);
-  if (!isLineBreak(text, rest) && text[rest] !== '#') return undefined;
+  const afterValue = skipBlanks(text, valueEnd);
+  if (!isLineBreak(text, afterValue) && text[afterValue] !== '#') return undefined;
   // Comments that are indented more than the key belong to its value.
   const end = skipDown(
     text,
@@ -62,13 +67,18 @@ export function blockRange(
   );
   const nextLine = readLine(text, end);
   const isFollowed = !isNextRemoved && !nextLine.isBlank && columnOf(nextLine) === column;
-  const heading = skipUp(
+  const headingStart = skipUp(
     text,
     line.start,
     (above) => isCommentLine(above) && columnOf(above) === column,
   );
-  // Comments at the start of a file describe the whole file.
-  return { start: isFollowed || heading === 0 ? line.start : heading, end, text: '', isFollowed };
+  // The comments above the key stay if they may be the heading of the next key too, or if they start the file.
+  return {
+    start: isFollowed || headingStart === 0 ? line.start : headingStart,
+    end,
+    text: '',
+    isFollowed,
+  };
 }
 
 /**
@@ -81,8 +91,10 @@ export function withoutDoubleBlanks(
   isFirst: boolean,
 ): RangeEdit {
   const blankStart = skipUp(text, start, isEmptyLine);
+  // A line of the map stands directly above, so the blank lines below still separate it from what follows.
   if (!isFirst && start > 0 && blankStart === start) return { start, end, text: '' };
   const blankEnd = skipDown(text, end, isEmptyLine);
+  // The blank lines below go. At the end of the file, those above go too.
   return { start: blankEnd < text.length ? start : blankStart, end: blankEnd, text: '' };
 }
 

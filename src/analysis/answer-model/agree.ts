@@ -1,6 +1,6 @@
 /**
- * Compares the values that several plays or tasks see for a variable, and says whether they agree on one. All commands use
- * this comparison.
+ * Compares the values that several plays or tasks see for a variable, and says whether they agree on one. `80` in one
+ * play agrees with `"{{ http_port }}"` in another if that gives 80. All commands use this comparison.
  */
 import { isRedacted } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -22,10 +22,11 @@ export interface Disagreement<T> {
 }
 
 /**
- * The answer that stands for all, or the different ones. Undefined if there are none.
+ * Returns the one answer that stands for all, or else the different answers. Undefined if there are no answers.
  *
- * A play does not count if it lacks the variable, or one that its template needs, while another play has it:
- * the first cannot use the value. Of equal answers, the first with the most doubts stands for the others.
+ * A play that lacks the variable, or a variable that its template needs, cannot use the value. It does not count as
+ * long as another play can. Of equal answers, the first with the most notes that a run may differ stands for the
+ * others.
  */
 export function agree<T extends Comparable>(
   answers: readonly T[],
@@ -50,7 +51,7 @@ export function listDistinct<T extends Comparable>(answers: readonly T[]): reado
   const counted =
     usable.length > 0 ? usable : (withVariable.length > 0 ? withVariable : answers).slice(0, 1);
   return groupByValue(counted).map((alike) =>
-    alike.reduce((best, answer) => (countDoubts(answer) > countDoubts(best) ? answer : best)),
+    alike.reduce((best, answer) => (countCaveats(answer) > countCaveats(best) ? answer : best)),
   );
 }
 
@@ -74,6 +75,7 @@ export function groupByValue<T extends Comparable>(
 export function haveSameValue(left: Comparable, right: Comparable): boolean {
   const isWrittenAlike = isSame(left.written, right.written);
   const resultCount = [left, right].filter(({ result }) => result).length;
+  // Without any result, the written values decide. The same text also agrees if only one side has evaluated it.
   if (resultCount === 0 || (resultCount === 1 && isWrittenAlike)) return isWrittenAlike;
   const value = valueOf(left);
   return (
@@ -91,6 +93,6 @@ function isSame(left: Node | undefined, right: Node | undefined): boolean {
 }
 
 /** How many notes say that the result may be different in a run. */
-function countDoubts({ result }: Comparable): number {
+function countCaveats({ result }: Comparable): number {
   return result?.notes.filter(({ kind }) => kind !== 'assumption').length ?? 0;
 }

@@ -1,7 +1,8 @@
 /**
- * Evaluates values and conditions for many hosts, as `hosts --evaluate` and `report` need. Each is evaluated once in every play of a
- * host, and the result is what the plays agree on. Without named playbooks, it uses the values of the inventory.
- * Loads late: only templates need it.
+ * Evaluates values and conditions for many hosts, as `hosts --evaluate` and `report` need. A value such as
+ * `"{{ port + 1 }}"` is evaluated once in every play of a host. The result is `81` if all plays agree on that, and
+ * otherwise the list of their different answers. Without `--playbook`, only the values of the inventory are used.
+ * This module is imported on demand, since only templates need it.
  */
 import type { Span } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -17,7 +18,7 @@ export interface HostEvaluator {
   readonly host: string;
   /** `node` is the value at `path` in the variables of the host. */
   readonly evaluate: (node: Node, path: readonly string[]) => Agreed;
-  /** One evaluation for each play, and whether any has read a variable with a template. */
+  /** Evaluates a condition once in each play. `hasTemplate` says that it has read a variable with a template. */
   readonly test: (
     condition: Expression,
     span: Span,
@@ -31,14 +32,16 @@ interface Evaluated {
 type Agreed = Evaluated | Disagreement<Evaluated> | undefined;
 
 /**
- * `attempt` is called again whenever something that it needs has been decrypted. With `isPublished`, a result
- * that has read a password is hidden, and there are no notes on what plays may do.
+ * Calls `attempt` with a function that opens the evaluator of a host, and returns the result of `attempt`. The call is
+ * repeated whenever something that it needs has been decrypted. `subject` has the inventory and the playbooks.
+ * With `isPublished`, a result that has read a password is hidden, and there are no notes on what plays may do.
  */
 export function evaluateInPlays<T>(
   subject: Subject,
   { isPublished }: { readonly isPublished: boolean },
   attempt: (open: (host: ResolvedHost) => HostEvaluator) => T,
 ): Promise<T> {
+  // A `Task` is no written task here, but the variables and the evaluator of the host in one play, or outside any.
   const toEvaluator = (host: string, tasks: readonly Task[]): HostEvaluator => ({
     host,
     evaluate: (node, path) => agree(evaluateInEach(tasks, { node, path }, isPublished)),

@@ -1,6 +1,7 @@
 /**
- * Finds the services of a typed inventory whose templates read a variable, for `explain`. They need no play, and see the
- * values of the inventory. Each result is a *look*: what one host sees in one place.
+ * Finds the services of a typed inventory whose templates read a variable, such as a config with `{{ port }}`, for
+ * `explain`. Services need no play, and see the values of the inventory. Each result is a `Look`: the value that one
+ * host sees in one place, with the origin of that value and the reads of it.
  */
 import { dirname } from 'node:path';
 import { spanOf, type Span } from '../../base/source/source.js';
@@ -17,17 +18,22 @@ import { findThroughAliases } from './aliases.js';
 import { lookInInventory, type Look, toReads } from './look.js';
 import type { Keys } from './origins.js';
 
-/** One look for each host and each of its services that reads the variable. `shown` has the variables files. */
+/**
+ * One look for each host and each of its services that reads the variable. `shown` is the inventory with its variables
+ * files, and `keys` are the name of the variable and any keys below it.
+ */
 export function lookInServices(
   plays: Plays,
   shown: ResolvedInventory,
   keys: Keys,
 ): readonly Look[] {
+  // If the user has named playbooks, the question is only about these.
   if (plays.project.isNamed || shown.hosts.every(({ services }) => services.length === 0))
     return [];
   return lookInInventory(shown, keys).flatMap((look) =>
     look.host.services.flatMap(({ service, tagService }): Look | [] => {
       if (tagService.state !== 'present') return [];
+      // If no template reads the variable itself, one may read another variable that passes it on, which is `through`.
       const { readers, through } = findThroughAliases(
         plays.nameInAnsible(keys[0]),
         () => layersOf(look.host, shown.inventory),
@@ -54,7 +60,7 @@ const inEveryRun = {
   isHostless: false,
 } as const;
 
-/** The play that stands for the roles and task files of a service. One without any gets an empty play. */
+/** The play that stands for the roles and task files of a service. A service without any gets an empty play. */
 function playOf({ project, inventory }: Plays, service: Service, host: string): Play {
   return (
     project.plays.find((play) => play.service && play.name === service.name) ?? {
@@ -89,6 +95,7 @@ function findReads(
   });
   const paths = [
     ...(file ? [resolveDeclared(file)] : []),
+    // Each include has the paths that were tried for it. If it was found, that is at the last of them.
     ...[...included.values()].flatMap(({ paths: tried }) => tried.slice(-1)),
   ];
   const inFiles = paths.flatMap((path) => project.files.readIf(path, mayReadByName(name)) ?? []);

@@ -1,12 +1,13 @@
 /**
- * The words for files whose names are computed. A *word* is something that a task may read, and a changed file reaches
- * the tasks that have one of its words. A computed path keeps its last fixed folder and its ending:
+ * Lets `diff` find the tasks that may read a changed file although they compute its name. The computed path is reduced
+ * to a *word*, a search key that keeps only the last fixed folder and the ending:
  *
- *     keys/{{ item }}.pub     a `.pub` file, somewhere below a folder `keys`
- *     {{ stage }}.yml         any `.yml` file
- *     {{ name }}              any file
+ *     keys/{{ item }}.pub     near keys/*.pub     a `.pub` file, somewhere below a folder `keys`
+ *     {{ stage }}.yml         near /*.yml         any `.yml` file
+ *     {{ name }}              near /*             any file
  *
- * The computed parts are assumed to have no `..`.
+ * `wordOfComputed` gives the word of a task's path, and `listComputedWords` all words that fit a changed file. The task
+ * may read the file if its word is among these. The computed parts are assumed to have no `..`.
  */
 
 /** A `near` file is on the search path of the task, and a `far` one may be in any role. */
@@ -28,8 +29,9 @@ export function splitPaths(text: string): readonly string[] {
 
 /** The word of a path as it is written, perhaps as the value in `key=value`. */
 export function wordOfComputed(distance: Distance, written: string): string {
+  // `src=keys/{{ item }}.pub` becomes `keys/*.pub`.
   const path = written.replaceAll(/\{\{[^{}/]*\}\}/g, '*').replace(/^\w+=/, '');
-  // A template may include a file with any other name.
+  // Any file fits if the text is no plain path, or if it names a template, which may include a file of any name.
   if (!/^[\w./@+*-]+$/.test(path) || /\.j2$|\btemplates\b/.test(path)) return toWord(distance);
   const names = path.split('/');
   const folders = names.slice(names.lastIndexOf('..') + 1, -1);

@@ -1,6 +1,7 @@
 /**
- * Evaluates the module, the arguments and the keywords of a task for one call. This includes what the task inherits
- * from its play, roles and blocks, such as `become`, `environment` and `module_defaults`.
+ * Evaluates the module, the arguments and the keywords of a task for one call, which is one host and one item of a
+ * loop. This includes what the task inherits from its play, roles and blocks, such as `become`, `environment` and
+ * `module_defaults`. A `Step` is the task at its place in the run, and its `scope` has what it inherits.
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
@@ -32,6 +33,7 @@ import type { StepJob } from './job.js';
 import { countWrites } from '../plays/state.js';
 import { lastOfEach } from '../../base/data/distinct.js';
 
+/** Evaluates the templates in a node for the call. The parts that only a run knows become placeholders. */
 type ReadArgument = ArgumentReader['read'];
 
 /** The module and the arguments of a task, as they are written. */
@@ -53,6 +55,7 @@ export function readArguments(
 ): ReadonlyMap<string, Argument> {
   const { entries, freeForm } = callOf(step.task);
   const args = new Map<string, Argument>();
+  // The first value of a key wins, so the sources are added from the highest precedence to the lowest.
   const add = (key: string, value: Argument | undefined): void => {
     if (value !== undefined && !args.has(key)) args.set(key, value);
   };
@@ -132,7 +135,8 @@ const listKeywords = oncePerObject((step: TaskStep): ReadonlyMap<string, Node> =
 });
 
 /**
- * Conditions such as `failed_when` stay code. The made-up keyword `section` says in which parts of blocks the task is.
+ * Evaluates the keywords of a task. Conditions such as `failed_when` are not evaluated, but kept as code. The made-up
+ * keyword `section` says in which parts of blocks the task is, such as `rescue`.
  */
 export function readKeywords(step: TaskStep, read: ReadArgument): Map<string, Argument> {
   const readCode = (nodes: readonly Node[]): Argument | undefined =>
@@ -159,7 +163,10 @@ export function readKeywords(step: TaskStep, read: ReadArgument): Map<string, Ar
 
 type ArgumentEntries = readonly (readonly [string, Argument])[];
 
-/** The variables of all `environment` keywords. One that gives no map, perhaps a hole, has its number as its key. */
+/**
+ * The variables of all `environment` keywords. A value that is no map, perhaps because only a run knows it, gets its
+ * position as its key, such as `(2)`.
+ */
 function readEnvironment(step: TaskStep, read: ReadArgument): ArgumentEntries {
   return listInheritedValues(step, 'environment').flatMap((node, index): ArgumentEntries => {
     const value = read(node, ['environment']);
@@ -205,7 +212,7 @@ export const playKeywords: readonly string[] =
   `gather_facts gather_subset gather_timeout fact_path serial strategy order
   max_fail_percentage force_handlers become validate_argspec`.split(/\s+/);
 
-/** The task that has set a variable last before a step, if it has done so with `register`. */
+/** The last `set_fact` or `register` of a variable before a step. Undefined unless it is a `register`. */
 export function findLastRegister({ run, time }: Step, name: string): Write<unknown> | undefined {
   const writes = run.state.facts.find([name]);
   const last = writes[countWrites(writes, time) - 1];

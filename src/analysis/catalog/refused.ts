@@ -1,6 +1,7 @@
 /**
  * Finds what the installed Ansible refuses to load, such as a file of tasks with the keyword `becom`. A playbook is
  * refused before it starts, and an included file or role when a host gets to the include.
+ * A `Step` is one place in the run of a play: a task, or the start of a role or file.
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Playbook } from '../playbooks/model.js';
@@ -42,14 +43,18 @@ export function findRefusalsOfInclude(step: Step): readonly JudgedRefusal[] {
 const judgeIncluded = oncePerObject((step: Step): readonly JudgedRefusal[] => {
   const { run, play, use, path, scope, isHandler } = step;
   const { project, controller, keep } = run.interpreter;
-  const list = (): readonly Refusal[] => {
+  const listRefusals = (): readonly Refusal[] => {
+    // The start of a file has a `path`, and the start of a role has only the `use` of that role.
     if (path === undefined) return use ? listRoleRefusals(project, play, use) : [];
     const form = isHandler ? 'tasks or handlers' : 'tasks';
     const place = { ...placeOf(step), file: path };
     return listFileRefusals(play, { place, search: scope.search, form });
   };
+  // `keep` is a cache, so a file is checked once for each search path of roles.
   const refusals =
-    path === undefined ? list() : keep(scope.search, `refusals ${isHandler} ${path}`, list);
+    path === undefined
+      ? listRefusals()
+      : keep(scope.search, `refusals ${isHandler} ${path}`, listRefusals);
   return judgeRefusals(project, controller?.version, refusals);
 });
 
@@ -60,9 +65,13 @@ export const isInRefused: (step: Step) => boolean = oncePerObject(
     (isInRefused(parent) || findRefusalsOfInclude(parent).some(({ isCertain }) => isCertain)),
 );
 
-/** The failure of an include, if the host may get to it. It ends the run, whatever `ignore_errors` and `rescue` say. */
+/**
+ * The failure of an include, as an entry for the list of a host's tasks. Empty if the host cannot get to the include.
+ * The failure ends the run, whatever `ignore_errors` and `rescue` say.
+ */
 export function listRefusedCalls(step: Step, host: string): readonly Call[] {
   const [refusal] = findRefusalsOfInclude(step);
+  // The conditions for getting here that only a run decides. Undefined if the host certainly does not get here.
   const doubts = refusal && findEntryDoubts(step, host);
   if (refusal === undefined || doubts === undefined) return [];
   const module = step.kind === 'role' ? 'include_role' : 'include_tasks';

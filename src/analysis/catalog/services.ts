@@ -1,6 +1,9 @@
 /**
- * Lists what the services of a typed inventory do on a host, as entries of the catalog: the tasks of their task files
- * and roles, and a made-up call for each of their *components*, which are binaries, configs and processes.
+ * Lists what the services of a typed inventory do on a host, in the same form as the tasks of a play. A service gives
+ * the tasks of its task files and roles, and a made-up call of a module for each of its *components*, which are its
+ * binaries, configs and processes. A process with the unit `nginx` becomes a call such as:
+ *
+ *     process: {name: nginx, state: running}
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import { decisive } from '../../formats/jinja/template-files.js';
@@ -24,7 +27,7 @@ import { listUnrendered } from './unknown.js';
 
 type AssignedService = ResolvedHost['services'][number];
 
-/** Renders the configs of services. Its `step` is the made-up one at which all components are placed. */
+/** Renders the configs of services. Components are no tasks, so all stand at its made-up `step` (a place in a run). */
 export const writerOf = oncePerObject(({ plays, interpreter, access, engineOf }: Catalog) =>
   openConfigWriter(plays.inventory, interpreter, access, engineOf),
 );
@@ -46,17 +49,20 @@ export function listAssignedServices(
 export function listServicePlays(catalog: Catalog, host: string): readonly PlayEntries[] {
   const { flags } = catalog.interpreter;
   if (flags?.limit?.hosts.has(host) === false) return [];
-  // Components have no tags. This is the flag that skips such tasks, if there is one.
-  const refusal = flags && findRefusal(flags, []);
+  // Components have no tags. This says whether `--tags` or `--skip-tags` skips what has no tags, and which of them.
+  const skippingFlag = flags && findRefusal(flags, []);
   const runs = listRuns(catalog, host).filter(({ play }) => play.service);
-  const ran = new Set<string>();
+  const dependenciesRun = new Set<string>();
   return (listAssignedServices(catalog, host).get(host) ?? []).map((assigned) => {
     const { service } = assigned;
     const run = runs.find(({ play }) => play.name === service.name);
-    const ofTasks = withoutRepeats(run ? listPlay(catalog, run, host).entries : [], ran);
+    const ofTasks = withoutRepeats(
+      run ? listPlay(catalog, run, host).entries : [],
+      dependenciesRun,
+    );
     const components = listComponents(catalog, assigned, host).flatMap((call): readonly Entry[] =>
-      refusal
-        ? [{ ...call, kind: 'skipped', reason: { kind: refusal } }]
+      skippingFlag
+        ? [{ ...call, kind: 'skipped', reason: { kind: skippingFlag } }]
         : [call, ...listUnrendered(call)],
     );
     // Tasks and components come first, then handlers, and then `post_tasks`.
@@ -73,18 +79,18 @@ export function listServicePlays(catalog: Catalog, host: string): readonly PlayE
 
 /**
  * All services are one play for Ansible, so this drops the tasks of a role dependency that an earlier service has run.
- * `ran` has those dependencies, and gets the new ones.
+ * `dependenciesRun` has those dependencies, and gets the new ones.
  */
-function withoutRepeats(entries: readonly Entry[], ran: Set<string>): readonly Entry[] {
+function withoutRepeats(entries: readonly Entry[], dependenciesRun: Set<string>): readonly Entry[] {
   /** Names the role dependency that an entry comes from. Empty for an entry that is never dropped. */
   const keyOf = ({ step }: Entry): string =>
     step?.use?.how === 'dependency' && !step.isHandler && !allowsDuplicates(step, step.use)
       ? describeEntry(step.use)
       : '';
-  const kept = entries.filter((entry) => !ran.has(keyOf(entry)));
+  const kept = entries.filter((entry) => !dependenciesRun.has(keyOf(entry)));
   for (const entry of kept)
     if (entry.kind === 'call' && entry.conditions.length === 0 && keyOf(entry) !== '')
-      ran.add(keyOf(entry));
+      dependenciesRun.add(keyOf(entry));
   return kept;
 }
 
@@ -112,6 +118,7 @@ export function listComponents(
   const configs = placeConfigs(service.name, service.components).map((placed) => {
     const { config, path, source, notifies } = placed;
     if (!isPresent || config.absent) return toCall('config', config, { path, state: 'absent' });
+    // A config is rendered only if the caller has asked for its file.
     const files = catalog.question.isWanted?.(path, source) === false ? [] : [write(placed, host)];
     const { mode, owner, group, validate, selinux } = config;
     const fields = {
@@ -125,7 +132,7 @@ export function listComponents(
     const fault = findFailingFile({ files, module: 'config', span: config });
     return toCall('config', config, fields, { files, notifies, fault });
   });
-  const kinds = [
+  const callsByKind = [
     binaries.map((binary) =>
       toCall('binary', binary, {
         name: binary.package?.value,
@@ -139,12 +146,12 @@ export function listComponents(
       toCall('process', process, describeProcess(process, isPresent)),
     ),
   ];
-  return (isPresent ? kinds : kinds.toReversed()).flat();
+  return (isPresent ? callsByKind : callsByKind.toReversed()).flat();
 }
 
 /**
- * The arguments of a component. `special` has the fields whose values another inventory has yet to export, which become
- * holes.
+ * The arguments of a component. `special` has the fields whose values another inventory has yet to export. Each of
+ * these becomes a hole, the placeholder for an unknown text, which `diff` compares by the value as it is written.
  */
 function toArguments(fields: Fields, special: Process['special']): Call['args'] {
   const args = new Map<string, Argument>();
@@ -184,6 +191,7 @@ function inStartOrder(processes: Components['processes']): readonly Process[] {
   const byName = new Map(processes.map((process) => [process.name, process]));
   const visit = (name: string): readonly Process[] => {
     const process = byName.get(name);
+    // Each process is visited once, which also ends a cycle.
     byName.delete(name);
     return process
       ? [

@@ -57,11 +57,13 @@ export function findGroupUses(
 }
 
 /**
- * The uses that an expression or value gives if it can be the name of the group: its own place, and the variables that
- * hold the name for it. `trace` follows it back to the places at which the name is written, and gives `open` for a value
- * that only a run knows.
+ * Lists the uses of the group in an expression or value that names a group. `trace` follows it back to the places at
+ * which the name is written, and gives `open` for a value that only a run knows.
+ *
+ *     hosts: web                  # one use, by `name`
+ *     hosts: "{{ target }}"       # with `target: web`, two uses: this place, and the value of `target`
  */
-function follow(
+function listTracedUses(
   trace: Tracer,
   kind: GroupUseKind,
   name: Expression | Node,
@@ -78,6 +80,7 @@ function follow(
   });
 }
 
+/** A quick test of a file's text. `mayCreate` looks for `group_by` and `add_host`. */
 const mayHavePlays = (text: string): boolean => mayCreate(text) || looksLikePlaybook(text);
 
 /** The values of `hosts`, and the groups of `group_by` and `add_host`. The playbooks of tests count too. */
@@ -91,14 +94,18 @@ function listInPlays(project: Project, trace: Tracer): readonly GroupUse[] {
     const { root } = isTemplateFile(project, path) ? {} : files.parseIf(path, mayHavePlays);
     if (root?.kind !== 'list') return [];
     const lists = listTaskLists(root);
-    const creating = lists.flatMap(({ tasks }) => tasks).filter(({ action }) => mayCreate(action));
+    const creatingTasks = lists
+      .flatMap(({ tasks }) => tasks)
+      .filter(({ action }) => mayCreate(action));
     return [
       ...lists
         .flatMap(({ play }) => nodeAt(play, 'hosts') ?? [])
-        .flatMap((name) => follow(trace, 'play', name, name)),
-      ...creating.flatMap((task) => {
+        .flatMap((name) => listTracedUses(trace, 'play', name, name)),
+      ...creatingTasks.flatMap((task) => {
         const kind: GroupUseKind = task.action === 'group_by' ? 'group_by' : 'add_host';
-        return listCreatedNames(task, 'group').flatMap((name) => follow(trace, kind, name, name));
+        return listCreatedNames(task, 'group').flatMap((name) =>
+          listTracedUses(trace, kind, name, name),
+        );
       }),
     ];
   });
@@ -114,13 +121,13 @@ function listInCode(
   const traced = listGroupReads(project, sources).flatMap(
     ({ pattern, span, name }): readonly GroupUse[] => {
       // A read without a `name` takes all groups that fit its pattern.
-      if (name !== undefined) return follow(trace, classify(project, span), name, span);
+      if (name !== undefined) return listTracedUses(trace, classify(project, span), name, span);
       const fits = names.some((groupName) => fitsPattern(pattern, groupName));
       return fits ? [{ kind: classify(project, span), span, how: 'computed' }] : [];
     },
   );
-  // `findReads` adds what the search above misses: templates with delimiters that a task gives, and those in the terms
-  // of a lookup.
+  // `findReads` adds what the search above misses: templates for which a task sets other delimiters than `{{ }}`, and
+  // templates in the terms of a lookup.
   const parsed = findReads(project, 'groups', sources)
     .flatMap(({ keys }) => keys.slice(0, 1))
     .filter(({ key }) => names.includes(key))
@@ -132,11 +139,13 @@ function listInCode(
 function classify(project: Project, span: Span): GroupUseKind {
   const fileKind = findKind(span.source);
   if (fileKind === 'other' && isTemplateFile(project, span.source.path)) return 'template';
+  // The keys and indexes that lead from the top of the file to the place.
   const keys = listStepsTo(project, span).map(({ key }) => key);
+  // The settings of an inventory plugin, and the key `ansible` of a typed inventory, build groups from expressions.
   if (fileKind === 'dynamic' || (fileKind === 'typed' && keys[0] === 'ansible'))
     return 'constructed';
-  // `keys` lead from the top of the file to the place. Plays and tasks are in a list, so their first key is a number.
-  // The dependencies of a role are like them, and anything else is a variable.
+  // Plays and tasks are in a list, so their first key is a number. The dependencies of a role have keywords like
+  // tasks, and anything else is a variable.
   if (typeof keys[0] !== 'number' && keys[0] !== 'dependencies') return 'value';
   if (keys[1] === 'hosts') return 'play';
   for (const key of keys.map((step) => shortPluginName(String(step)))) {
@@ -150,7 +159,7 @@ function classify(project: Project, span: Span): GroupUseKind {
 
 const byCertainty: readonly GroupUse['how'][] = ['name', 'wildcard', 'variable', 'computed'];
 
-/** Keeps the most certain use of each kind in a line. A file with several names counts once. */
+/** Keeps the most certain use of each kind in a line. A file that links give several names counts once. */
 function distinct({ files: { system } }: Project, uses: readonly GroupUse[]): readonly GroupUse[] {
   const byLine = groupedBy(uses, ({ kind, name, span: { source, start } }) => {
     const file = kind === 'vars_file' ? source.path : system.realPath(source.path);

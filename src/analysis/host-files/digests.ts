@@ -1,7 +1,9 @@
 /**
- * Digests are short texts by which `diff` compares what only a run knows. Two holes, the unknown parts of a text, get
- * the same digest if they are the same function of the same unknowns. So `{{ ansible_fqdn }}:80` equals itself on the
- * other side, although nobody knows the fact.
+ * Makes the short texts, called *digests*, by which `diff` compares files and conditions of which only a run knows some
+ * parts. `{{ ansible_fqdn }}:80` has the same digest in both revisions, although nobody knows the fact.
+ *
+ * A rendered text is a list of `Segment`s: known texts, and *holes* for the unknown parts. Each hole has its *inputs*,
+ * the values and code that it has read. Two holes get the same digest if they are the same function of the same inputs.
  */
 import { hash } from 'node:crypto';
 import { itemAt } from '../../base/data/arrays.js';
@@ -14,7 +16,7 @@ import {
 } from '../../formats/jinja/template-files.js';
 import { type Content, type FileWrite, type OpenCondition, findFormula } from './model.js';
 
-/** They are made from secrets, and must not be shown. */
+/** The functions that make digests. A digest may be made from a secret, and must not be shown. */
 export interface Digests {
   readonly ofText: (text: string) => string;
   /** The digest of what a hole has read. Empty if none of the inputs is of a kind that decides its value. */
@@ -24,6 +26,7 @@ export interface Digests {
   readonly ofContent: (content: Content) => string;
   /** The order of conditions, and whether `and` or a list joins them, do not count. */
   readonly ofConditions: (conditions: readonly OpenCondition[]) => string;
+  /** The digest of a file that a task writes, with its attributes and the conditions for writing it. */
   readonly ofWrite: (write: FileWrite) => string;
 }
 
@@ -33,11 +36,11 @@ interface DigestOptions {
 }
 
 export function createDigests({ roots }: DigestOptions): Digests {
-  const patterns = roots
+  const escapedRoots = roots
     .map((root) => root.replaceAll(/[^\w/]/g, '\\$&'))
     .sort((left, right) => right.length - left.length);
   // Matches a root as a whole path or the start of one, so `/repo` in `/repo/a` but not in `/repository`.
-  const anyRoot = new RegExp(`(?<![\\w/.-])(?:${patterns.join('|')})(?![\\w.-])`, 'g');
+  const anyRoot = new RegExp(`(?<![\\w/.-])(?:${escapedRoots.join('|')})(?![\\w.-])`, 'g');
   const withoutRoots = (text: string): string =>
     roots.length === 0 ? text : text.replaceAll(anyRoot, '.');
   const ofText = (text: string): string =>
@@ -46,13 +49,15 @@ export function createDigests({ roots }: DigestOptions): Digests {
   // A *mark* is the character that stands for an unknown part. Parts with the same digest get the same mark.
   const marks = new Map<string, string>();
   const toMark = (key: string): string => memo(marks, key, () => markOf(marks.size));
-  const ofUnknown = oncePerObject((segment: Segment) => toMark(ofInputs(inputsOf([segment]))));
-  const joinTexts = joinInRuns((segment) =>
-    'text' in segment ? segment.text : ofUnknown(segment),
+  const markOfUnknown = oncePerObject((segment: Segment) => toMark(ofInputs(inputsOf([segment]))));
+  const joinTexts = joinInChunks((segment) =>
+    'text' in segment ? segment.text : markOfUnknown(segment),
   );
   const ofSegments: Digests['ofSegments'] = (segments) => withoutRoots(joinTexts(segments));
   const ofContent = (content: Content): string => {
     if ('segments' in content) return ofSegments(content.segments);
+    // The template fails or is missing, so one mark stands for the whole content. If it fails only for undefined
+    // names, `withHoles` is the content in which these names are holes.
     return toMark(
       `${content.kind} ${content.withHoles ? ofContent(content.withHoles.content) : ofInputs(content.inputs)}`,
     );
@@ -76,25 +81,28 @@ export function createDigests({ roots }: DigestOptions): Digests {
   return { ofText, ofInputs, ofSegments, ofContent, ofConditions, ofWrite };
 }
 
-const runLength = 256;
+const chunkLength = 256;
 
 /**
  * Returns a function that joins the texts of segments. The files of all hosts share the segments of a loop over those
- * hosts, so each run of `runLength` segments is joined only once.
+ * hosts, so each chunk of `chunkLength` segments is joined only once.
  */
-function joinInRuns(textOf: (segment: Segment) => string): Digests['ofSegments'] {
-  const runs = new WeakMap<Segment, { readonly run: readonly Segment[]; readonly text: string }>();
-  const joinRun = (run: readonly Segment[]): string => {
-    const earlier = runs.get(itemAt(run, 0));
-    if (earlier?.run.every((segment, index) => segment === run[index])) return earlier.text;
-    const text = run.map(textOf).join('');
-    if (run.length === runLength) runs.set(itemAt(run, 0), { run, text });
+function joinInChunks(textOf: (segment: Segment) => string): Digests['ofSegments'] {
+  const joinedChunks = new WeakMap<
+    Segment,
+    { readonly chunk: readonly Segment[]; readonly text: string }
+  >();
+  const joinChunk = (chunk: readonly Segment[]): string => {
+    const earlier = joinedChunks.get(itemAt(chunk, 0));
+    if (earlier?.chunk.every((segment, index) => segment === chunk[index])) return earlier.text;
+    const text = chunk.map(textOf).join('');
+    if (chunk.length === chunkLength) joinedChunks.set(itemAt(chunk, 0), { chunk, text });
     return text;
   };
   return (segments) => {
     let text = '';
-    for (let start = 0; start < segments.length; start += runLength)
-      text += joinRun(segments.slice(start, start + runLength));
+    for (let start = 0; start < segments.length; start += chunkLength)
+      text += joinChunk(segments.slice(start, start + chunkLength));
     return text;
   };
 }
@@ -119,6 +127,7 @@ function createInputDigest(ofText: Digests['ofText']): Digests['ofInputs'] {
     }
     // The quote keeps a text apart from an operation.
     if (part.kind !== 'formula') return ofText(`"${part.text}`);
+    // A formula with neither an operation nor parts that count is identified by its name.
     return join(part.text, part.parts ?? []) || (part.name && ofText(part.name));
   };
   const digest = (part: Input | Inputs): string => {
@@ -126,7 +135,7 @@ function createInputDigest(ofText: Digests['ofText']): Digests['ofInputs'] {
       'kind' in part ? part.kind === 'decides' || part.kind === 'formula' : part.length > 0;
     if (!counts) return '';
     return memo(digests, part, () => {
-      // A list that a template changes is among its own inputs.
+      // A list that a template changes is among its own inputs. This provisional digest ends the recursion.
       digests.set(part, 'itself');
       return compute(part);
     });
@@ -165,6 +174,7 @@ export function certainlyDiffer(...texts: readonly [string, string]): boolean {
   // A hole may be empty, so only a known character is certainly more than nothing.
   if (leftRest.length === 0 || rightRest.length === 0)
     return [...leftRest, ...rightRest].some(isKnownCharacter);
+  // The rests differ in their first and in their last characters. That is certain only where neither is a hole.
   return [0, -1].some(
     (index) => isKnownCharacter(leftRest.at(index)) && isKnownCharacter(rightRest.at(index)),
   );

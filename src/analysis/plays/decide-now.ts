@@ -1,8 +1,11 @@
 /**
- * Most templates are evaluated only when something reads their result. The names and loops of `include_tasks`,
- * `include_role` and `include_vars` cannot wait, since they decide which files are loaded next. `decideNow` evaluates them
- * for all hosts. `runStretch` checks them again after a part of the play in which a task may see what later tasks set, as
- * with `serial`.
+ * Evaluates at once, and for all hosts, which files an `include_tasks`, `include_role` or `include_vars` loads:
+ *
+ *     - include_tasks: "{{ os }}.yml"    # `debian.yml` for some hosts, and `redhat.yml` for the others
+ *
+ * Other templates are evaluated only when something reads their result, but the walk through a play cannot go on
+ * without these names. An answer may turn out to be premature: with `serial`, a host may see what an earlier batch has
+ * set in a later task. `runStretch` therefore checks the answers again when the later tasks are known.
  */
 import { keyOfOrigin } from '../playbooks/describe-read.js';
 import { keyOfValue } from '../playbooks/nodes.js';
@@ -17,8 +20,9 @@ import { noteGap } from './conditions.js';
 
 /** What the iterations of a task lead to, with one item for each iteration. */
 export interface Decided<T> {
-  /** The hosts for each distinct list. They are undefined if all hosts of the step have the same. */
+  /** Maps each distinct list to the hosts that have it, or to undefined if all hosts have the same list. */
   readonly classes: ReadonlyMap<readonly T[], readonly string[] | undefined>;
+  /** Gives the list of one host. */
   readonly of: ByHost<readonly T[]>;
 }
 
@@ -27,8 +31,8 @@ export function forAllHosts<T>(list: readonly T[]): Decided<T> {
 }
 
 /**
- * Decides for all hosts that can get to the step, whatever their conditions are. `describe` gives equal texts for results
- * that lead to the same files.
+ * Calls `decide` for all hosts that can get to the task, whatever their conditions are. `describe` gives equal texts
+ * for results that lead to the same files.
  */
 export function decideNow<T extends { readonly iteration: Iteration }>(
   step: TaskStep,
@@ -41,30 +45,37 @@ export function decideNow<T extends { readonly iteration: Iteration }>(
     const { vars, isGuess, anyItem } = result.iteration;
     return `${describe(result)} ${isGuess} ${anyItem?.kind ?? ''} ${vars ? keyOfValue(vars) + keyOfOrigin(vars) : ''}`;
   };
-  const results = share(decide, (list) => list.map(keyOf).join('\n'));
+  // `share` runs `decide` once for all hosts that are alike, and makes lists with equal keys one object.
+  const resultsOf = share(decide, (list) => list.map(keyOf).join('\n'));
   const listHosts = (): Iterable<string> => scope.hosts ?? run.listHosts();
-  // The result of each host is fixed here, since `runStretch` may clear `results`.
-  const classes = classify(results, listHosts);
+  // `classify` groups the hosts by their list. The lists are copied to `byHost`, since `runStretch` may clear the cache
+  // behind `resultsOf`.
+  const classes = classify(resultsOf, listHosts);
   const byHost = new Map<string, readonly T[]>();
   for (const [list, hosts] of classes) for (const host of hosts ?? []) byHost.set(host, list);
-  const [only = []] = classes.keys();
+  const [commonList = []] = classes.keys();
   const none: readonly T[] = [];
   const lookUp = (host: string): readonly T[] => byHost.get(host) ?? none;
-  // If a second evaluation leads to files that were not entered, that is recorded as a gap: something that was not read.
+  // If a second evaluation leads to files that were not entered, `noteGap` records that something was not read.
   run.rechecks.push(() => {
     const targets = new Set([...classes.keys()].flat().map(describe));
-    const again = [...classify(results, listHosts).keys()].flat();
-    if (!again.every((result) => targets.has(describe(result))))
+    const laterResults = [...classify(resultsOf, listHosts).keys()].flat();
+    if (!laterResults.every((result) => targets.has(describe(result))))
       noteGap(step, noteOpenName(step, nameOfFile(step.task) || step.task.action));
   });
-  return classes.size === 1 ? forAllHosts(only) : { classes, of: (host) => ask(lookUp, host) };
+  // `ask` tells a shared computation that calls `of` that its result depends on this list.
+  return classes.size === 1
+    ? forAllHosts(commonList)
+    : { classes, of: (host) => ask(lookUp, host) };
 }
 
 /**
- * Lets `body` append the steps of a *stretch*: a play, or one iteration of an include. If one of them may have read a
- * variable that a later one sets, the shared results of the stretch are cleared, and the names of its includes are
- * evaluated again. `order` says what can come before a step: with `unordered` the later tasks of other hosts, and with
- * `repeats` also those of the host itself.
+ * Lets `body` walk through a *stretch* of tasks: a play, or one iteration of an include. If one of the tasks may have
+ * read a variable that a later one sets, the cached results of the stretch are cleared, and the names of its includes
+ * are evaluated again. `now` gives the position in the run. `order` says what can have run before a task:
+ * - `linear`: only the tasks above it.
+ * - `unordered`: also later tasks, on other hosts.
+ * - `repeats`: also later tasks on the host itself, in an earlier iteration.
  */
 export function runStretch(
   run: PlayRun,
@@ -75,31 +86,35 @@ export function runStretch(
   const { counts } = run.state;
   const countsBefore = { ...counts };
   const firstRecheck = run.rechecks.length;
-  const forget = run.interpreter.sharing.mark();
+  const clearCachedResults = run.interpreter.sharing.mark();
   const stretch: Stretch = { start: now() - 1, end: Infinity, order, isInStep: order === 'linear' };
   body(stretch);
   stretch.end = now();
   stretch.isInStep = stretch.order === 'linear';
-  // `counts` has the number of all writes, and of those that reach other hosts. Without a new write of the kind that an
-  // earlier step could see, the stretch is as good as linear.
-  const count = stretch.order === 'repeats' ? 'all' : 'shared';
-  if (counts[count] === countsBefore[count]) stretch.order = 'linear';
+  // A write is a task that sets variables or groups. `counts` has the number of `all` writes, and of the `shared` ones,
+  // which reach other hosts. Without a new write of the kind that an earlier task could see, the stretch is linear.
+  const visibleKind = stretch.order === 'repeats' ? 'all' : 'shared';
+  if (counts[visibleKind] === countsBefore[visibleKind]) stretch.order = 'linear';
   const isStale = stretch.order !== 'linear' && mayHaveReadEarly(run, stretch);
-  // `wasReadEarly` is set if a step of the stretch has read `hostvars` while `body` was running.
+  // `wasReadEarly` is set if a task of the stretch has read `hostvars` while `body` was running.
   if (!isStale && stretch.wasReadEarly !== true) return;
-  forget();
+  clearCachedResults();
   for (const recheck of run.rechecks.slice(firstRecheck)) recheck();
 }
 
 /** Whether anything that the play has read so far can be changed by a write in the stretch. */
 function mayHaveReadEarly(run: PlayRun, { start, order }: Stretch): boolean {
+  // The writes of `set_fact` and `register`, of `include_vars`, of `add_host`, of an `include_vars` whose file cannot
+  // be read, and those that put hosts into groups. The last two kinds may change any variable.
   const { facts, loaded, added, unread, joins } = run.state;
-  const hasEarly = (writes: readonly Write<unknown>[]): boolean =>
+  // Whether one of the writes lies in the stretch, and can be seen by an earlier task.
+  const hasVisibleWrite = (writes: readonly Write<unknown>[]): boolean =>
     writes
       .slice(countWrites(writes, start))
       .some(({ isShared }) => isShared || order === 'repeats');
+  // An exposure is an include of a role that makes the variables of that role visible to the whole play.
   const mayChange = (name: string): boolean =>
-    [facts, loaded, added].some((log) => hasEarly(log.find([name]))) ||
-    hasEarly(findExposures(run, [name]));
-  return hasEarly(unread) || hasEarly(joins) || [...run.namesRead].some(mayChange);
+    [facts, loaded, added].some((log) => hasVisibleWrite(log.find([name]))) ||
+    hasVisibleWrite(findExposures(run, [name]));
+  return hasVisibleWrite(unread) || hasVisibleWrite(joins) || [...run.namesRead].some(mayChange);
 }

@@ -1,10 +1,17 @@
 /**
  * Lists the files of handlers that the roles of a play have added to it by the time of a *flush*, at which the notified
- * handlers run. Each use of a role *loads* its file again, and a later handler replaces an earlier one of the same name.
- * Ansible's order is: `roles` and their dependencies, the play's own handlers, each `import_role`, and then each
- * `include_role` that runs.
+ * handlers run. Each use of a role *loads* its file again, and a later handler replaces an earlier one of the same
+ * name:
  *
- * A role is represented by its *start*, the step at which the run enters it. Times count the steps of the run.
+ *     roles:
+ *       - {role: web, port: 80}
+ *       - {role: web, port: 81}    # the handlers of this use replace those of the first
+ *
+ * Ansible's order is: `roles` and their dependencies, the play's own handlers, each `import_role`, and then each
+ * `include_role` that runs. All but the last kind are *static*, which means that they are loaded with the play.
+ *
+ * A `Step` is a place in the run, and its `time` counts the steps. The step at which a role or play starts stands for
+ * it.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -39,26 +46,29 @@ export function listLoads(
   flushedAt: number,
 ): readonly FileLoad[] {
   const { numberOf } = start.run.interpreter.sharing;
+  // Identifies a role by the chain of entries and tasks that leads to it.
   const keyOf = (role: Step): string =>
     listUses(role)
       .map(({ node }) => numberOf(node))
       .join();
   const staticEntered = entered.filter((role) => !isIncluded(role));
-  const keys = new Set(staticEntered.map(keyOf));
+  const enteredKeys = new Set(staticEntered.map(keyOf));
   // The roles that are loaded with the play have their handlers before the run gets to them.
-  const staticAhead = isLast ? [] : listStaticRoles(start).filter((role) => !keys.has(keyOf(role)));
+  const staticAhead = isLast
+    ? []
+    : listStaticRoles(start).filter((role) => !enteredKeys.has(keyOf(role)));
   const loads = [
     ...[...staticEntered, ...staticAhead].sort((left, right) =>
       comparePositions(positionOf(left), positionOf(right)),
     ),
     ...entered.filter(isIncluded),
   ].flatMap((role) => listHandlerFiles(role).map((path) => ({ role, path })));
-  const kept = new Map(
+  const keptLoads = new Map(
     [...groupedBy(loads, ({ path }) => path).values()].flatMap((ofFile) =>
       dropReplaced(ofFile, isLast ? -Infinity : flushedAt, meta),
     ),
   );
-  return loads.flatMap((load) => kept.get(load) ?? []);
+  return loads.flatMap((load) => keptLoads.get(load) ?? []);
 }
 
 export function listHandlerFiles({ run, use }: Step): readonly string[] {
@@ -82,7 +92,7 @@ export function isBeforePlay(role: Step): boolean {
 
 /** Whether a step is inside an include, so that Ansible loads it only while the play runs. */
 export function isIncluded({ scope }: Step): boolean {
-  // Only the condition of an include has `isOnlyWay`.
+  // The field `isOnlyWay` only serves as a mark here: the condition of an include has it, and no other does.
   return scope.conditions.some(({ isOnlyWay }) => isOnlyWay !== undefined);
 }
 
@@ -95,42 +105,46 @@ type Load = Pick<FileLoad, 'role' | 'path'>;
 
 /**
  * Takes the loads of one file, and returns those that still count, each with its full description. It goes from the last
- * load to the first. A load is dropped if a later one has replaced it by the time at which its handlers could run, unless
- * the file or an old version of Ansible keeps it. `meta` is the task that asks for the flush.
+ * load to the first. A load is dropped if a later one has replaced it by the time at which its handlers could run.
+ * There are three exceptions: `hasIrreplaceable`, `isForOldCore` and `listens`.
+ * `flushTask` is the `meta` task that asks for the flush.
  */
 function dropReplaced(
   loads: readonly [Load, ...Load[]],
   flushedAt: number,
-  meta: Step | undefined,
+  flushTask: Step | undefined,
 ): readonly (readonly [Load, FileLoad])[] {
   const uses = loads.map(({ role }) => role);
-  const tasks = loads.length > 1 ? readHandlerFile(loads[0].role, loads[0].path) : [];
+  const handlers = loads.length > 1 ? readHandlerFile(loads[0].role, loads[0].path) : [];
   // Only a fixed name lets one handler replace another, so all loads count if any handler lacks one.
-  const keepsAll = tasks.some(({ node, action }) => {
+  const hasIrreplaceable = handlers.some(({ node, action }) => {
     const name = stringAt(node, 'name');
     return name === undefined || isTemplated(name) || mayImport(action);
   });
   // With `listen`, the oldest versions run a handler once for each use that they take for another role.
-  const listens = tasks.some(({ node }) => nodeAt(node, 'listen'));
-  // ansible-core 2.14 takes the loads with one key for one role, and runs the handlers of the first of them. `lastKey` is
-  // the key of the last load that no include has led to.
-  const alike = groupedBy(loads, ({ role }) => keyInOldCore(role) ?? role);
-  const lastKey = keyInOldCore((loads.findLast(({ role }) => !isIncluded(role)) ?? loads[0]).role);
+  const listens = handlers.some(({ node }) => nodeAt(node, 'listen'));
+  // ansible-core 2.14 takes all loads with the same key for one role. It runs the handlers of the first load that has
+  // the key of the last static one.
+  const loadsByOldRole = groupedBy(loads, ({ role }) => keyInOldCore(role) ?? role);
+  const lastStaticKey = keyInOldCore(
+    (loads.findLast(({ role }) => !isIncluded(role)) ?? loads[0]).role,
+  );
   // The earliest time at which one of the later loads is certainly there.
   let replacedFrom = Infinity;
   return loads.toReversed().flatMap((load) => {
     const { role } = load;
     const since = findLoadingTime(role);
     const key = keyInOldCore(role);
-    const isFirstAlike = alike.get(key ?? role)?.[0] === load;
-    const isForOldCore = isFirstAlike && key !== undefined && key === lastKey;
+    const isFirstOfOldRole = loadsByOldRole.get(key ?? role)?.[0] === load;
+    const isForOldCore = isFirstOfOldRole && key !== undefined && key === lastStaticKey;
     const isReplaced = replacedFrom <= Math.max(since, flushedAt);
     const { conditions } = role.scope;
     if (isAlwaysLoaded(role)) replacedFrom = Math.min(replacedFrom, since);
-    // The flush is inside this use if it has the innermost condition of the use. Each host that gets there has loaded it.
-    else if (meta?.scope.conditions[conditions.length - 1] === conditions.at(-1))
+    // A host may skip this load. But if the flush is inside the use, which shows in that it inherits the innermost
+    // condition of the use, then every host that flushes has loaded the file.
+    else if (flushTask?.scope.conditions[conditions.length - 1] === conditions.at(-1))
       replacedFrom = -Infinity;
-    const isKept = !isReplaced || keepsAll || isForOldCore || (listens && isFirstAlike);
+    const isKept = !isReplaced || hasIrreplaceable || isForOldCore || (listens && isFirstOfOldRole);
     return isKept ? [[load, { ...load, uses, since, isForOldCore }] as const] : [];
   });
 }
@@ -155,8 +169,9 @@ const indexUses = oncePerObject(
 );
 
 /**
- * Numbers that sort the roles which are loaded with the play, one for each level of nesting. The first number puts
- * imports last. The final one puts a role after the roles that it leads to.
+ * Numbers that sort the static roles: the index of the entry at each level of nesting, between two more numbers. The
+ * first puts imports last, and the final one puts a role after the roles that it leads to. So the second entry in
+ * `roles` has `[0, 1, MAX]`, and its first dependency has `[0, 1, 0, MAX]`.
  */
 const positionOf = oncePerObject((role: Step): readonly number[] => {
   const { project } = role.run;

@@ -1,18 +1,21 @@
 /**
- * Lists the steps of a play. A file of tasks that changes nothing for later tasks is *postponed*: it has a single step,
- * and is parsed only if a question needs its tasks. The caller says from the text of such a file whether it does.
+ * Lists the *steps* of a play: its tasks and the starts of its roles and files, in the order of the run.
+ *
+ * A file of tasks that changes nothing for later tasks, as one with only `apt` and `copy`, is *postponed*: the run has
+ * a single step for it, and the file is not parsed. `listSteps` adds the tasks of such a file if the caller wants them,
+ * which the caller decides from the text of the file.
  */
 import type { Source } from '../../base/source/source.js';
 import { actions } from './actions/index.js';
 import type { PlayRun, Step } from './trace.js';
 
-/** Says from its text whether a file can matter. It gets the step of the postponed file that has or includes it. */
+/** Says from its text whether a file can matter. `step` stands for that file, or for the file that includes it. */
 export type FileTest = (source: Source, step: Step) => boolean;
 
-/** A play is followed for this many steps. */
+/** The most steps for which a play is followed. */
 export const maxSteps = 50_000;
 
-/** The steps of `trace`, each followed by the steps of its postponed files if one of these passes `isWanted`. */
+/** The steps of `trace`, each followed by the steps of its postponed files if one of these files passes `isWanted`. */
 export function listSteps(
   trace: readonly Step[],
   isWanted: FileTest = () => true,
@@ -27,12 +30,15 @@ export function listSteps(
   return steps;
 }
 
-/** All steps that the start of a role stands for, including those of postponed files. */
+/** Takes the start of a role, and lists all steps up to the end of that role, including those of postponed files. */
 export function listStepsWithin({ run, time, until }: Step): readonly Step[] {
   return listSteps(run.steps.slice(indexAt(run, time), indexAt(run, until)));
 }
 
-/** The index in `run.steps` of the step with a time. The steps of a postponed file have its time, but are not there. */
+/**
+ * Converts a `time`, which counts the steps of the whole playbook, to an index in the steps of one play. The tasks of a
+ * postponed file share the time of that file, and are not in `run.steps`.
+ */
 export function indexAt({ steps }: PlayRun, time: number): number {
   return time - (steps[0]?.time ?? 0);
 }

@@ -1,7 +1,12 @@
 /**
- * Decides whether the `hosts` pattern of a play selects a host: `yes`, `no` or `may`. A pattern has *parts*, as
- * `web:&eu:!old` has three. A play only may apply if a part has a template that cannot be evaluated and its fixed text
- * fits, or if it names a group that an earlier `group_by` or `add_host` may have put the host into.
+ * Decides whether the `hosts` pattern of a play selects a host. The `Verdict` is `yes`, `no`, or `may` if only a run
+ * decides. A pattern has *parts*, as `web:&eu:!old` has three. For the host `web1` of the group `web`:
+ *
+ *     hosts: web                  # yes
+ *     hosts: "web{{ number }}"    # may, if the template cannot be evaluated, since the fixed text fits
+ *     hosts: os_debian            # may, if an earlier `group_by` may have put the host into that group
+ *
+ * A `Join` is such a group, into which `group_by` or `add_host` puts a host.
  */
 import { once, oncePerObject, oncePerKey } from '../../base/data/memo.js';
 import { nowhere } from '../../base/source/source.js';
@@ -25,9 +30,7 @@ import type { Join } from './joins.js';
 import { type JoinTests, isPlainName, openJoinTests } from './match-joins.js';
 import { holdsForAny } from './verdicts.js';
 
-/**
- * The pattern of one play. `joins` gives the groups that `group_by` and `add_host` have put a host into in earlier plays.
- */
+/** The pattern of one play. `joins` gives the joins of the host in earlier plays. */
 export interface Match {
   readonly appliesTo: (host: string, joins: () => readonly Join[]) => Verdict;
   /**
@@ -49,7 +52,7 @@ export interface Match {
 export interface Matcher {
   /** `variables` are those that Ansible has without a host. */
   readonly match: (play: Play, variables: Variables) => Match;
-  /** Whether a task that adds a host to a group can mean this one. */
+  /** Whether a join, whose name may be computed, can put a host into `group`. */
   readonly fits: (join: Join, group: string) => boolean;
 }
 
@@ -72,18 +75,18 @@ export function openMatcher(inventory: ReadInventory): Matcher {
     const { added, required, excluded, isGuess } = readPattern(play, variables);
     return {
       appliesTo(host, joins) {
-        const has = (part: string): Verdict =>
-          mayShift(part, host, select, variables) ? 'may' : matchPart(part, host, joins);
-        const isAdded = holdsForAny(added.map(has));
+        const selectsHost = (part: string): Verdict =>
+          mayPickByIndex(part, host, select, variables) ? 'may' : matchPart(part, host, joins);
+        const isAdded = holdsForAny(added.map(selectsHost));
         if (isAdded === 'no') return 'no';
         // The host must also be in each part with `&` and in none with `!`. `lowest` is the verdict for "both hold".
-        const limits = [...required.map(has), ...excluded.map(has).map(negate)];
+        const limits = [...required.map(selectsHost), ...excluded.map(selectsHost).map(negate)];
         return limits.reduce(lowest, isGuess ? 'may' : isAdded);
       },
       listSelections: once(() => {
         const globs = added.map(toGlob);
         if (globs.some((glob) => select(glob).isUnsupported)) return undefined;
-        // `web[0]` may shift to any host of `web`.
+        // In a run, `web[0]` may pick another host of `web`, so the whole group is listed too.
         return [...new Set([...globs, ...added.map(toTerm)])].map((glob) => select(glob).hosts);
       }),
       admits: (joins) => added.some((part) => matchJoins(part, joins) !== 'no'),
@@ -98,6 +101,7 @@ export function openMatcher(inventory: ReadInventory): Matcher {
       listFirst() {
         const hosts = new Set<string>();
         for (const part of added) {
+          // If the order within a part is not known, neither is the position of any later host.
           if (!isPlainName(part) || !hasFixedOrder(inventory, part)) break;
           for (const host of select(part).hosts) hosts.add(host);
           // A group that may have gained hosts has them before those of the next part.
@@ -142,6 +146,7 @@ function joinMatcher(
       const leading =
         name === 'all' || name === 'localhost' ? [] : joins.filter((join) => leadsTo(join, name));
       if (leading.length === 0) return 'no';
+      // A part with a subscript or an unknown template may miss the host even after a certain join.
       return name === part && leading.some(({ isCertain }) => isCertain) ? 'yes' : 'may';
     }),
   );
@@ -149,11 +154,10 @@ function joinMatcher(
 }
 
 /**
- * Whether only a run knows if a part with an index, such as `web[0]`, picks this host of the group. That is so for a
- * made-up host that stands in for those of an unreadable inventory, for an index from the end once a task may have added
- * hosts, and where Ansible does not fix the order of the hosts.
+ * Whether only a run knows if a part with an index, such as `web[0]`, picks this host of the group. `members` has the
+ * hosts of each group at the start of the play.
  */
-function mayShift(
+function mayPickByIndex(
   part: string,
   host: string,
   select: (part: string) => Selection,
@@ -161,9 +165,12 @@ function mayShift(
 ): boolean {
   const group = withoutSubscript(part);
   if (group === part || !select(group).hosts.has(host)) return false;
+  // A made-up host, which stands in for those of an unreadable inventory, has no known position.
   if (isStandInName(host)) return true;
   if (members === undefined) return false;
+  // An index from the end, as in `web[-1]`, picks another host once a task has added some.
   if (/\[-\d+\]$/.test(part) && members.mayHaveGained(group)) return true;
+  // Ansible does not fix the order of all hosts.
   return (
     findUnorderedHosts(members.read(), group).has(host) &&
     isPickedByChance(members.read(), group, select(part).hosts)
@@ -214,8 +221,10 @@ function readPattern(play: Play, variables: Variables): Pattern {
  * `groups['name']` gives hosts of that group. Any other may give any host.
  */
 function guessPattern(code: string): string {
+  // Matches `groups['web']` and `groups.web`.
   const pattern = /\bgroups *(?:\[ *(["'])([^"']*)\1 *\]|\.(\w+))/g;
   const names = Array.from(code.matchAll(pattern), ([, , quoted, plain]) => quoted ?? plain);
+  // What is left without these reads and the names of filters. A letter in it may be another variable.
   const rest = code.replaceAll(pattern, '').replaceAll(/\| *\w+/g, '');
   return names.length === 0 || /[A-Za-z_]/.test(rest) ? wildcard : names.join(':');
 }

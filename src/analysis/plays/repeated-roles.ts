@@ -1,15 +1,15 @@
 /**
- * Ansible runs a role once in a play, unless its entries differ or it allows duplicates:
+ * Decides whether a role that a play names again runs again. Ansible runs a role once in a play, unless its entries
+ * differ or it allows duplicates:
  *
  *     roles:
  *       - {role: common, when: is_web}
  *       - {role: app}    # depends on `common`, which runs here for the hosts that skipped it above
  *
- * `createRepeatTest` decides this for all hosts together. Where it cannot, `unlessEntered` and `unlessRun` add a condition
- * that decides it for each host.
- *
- * That condition has a function `enters`. It gives undefined for a host that skips the role, and otherwise the *doubts*:
- * the conditions that only a run decides.
+ * `createRepeatTest` gives one `Verdict` for all hosts: `yes`, `no` or `may`. After `may`, `unlessEntered` and
+ * `unlessRun` add a condition to the `Scope` of the role, which is what its tasks inherit. The function `enters` of
+ * that condition decides for each host. It gives undefined for a host that skips the role, and otherwise the *doubts*:
+ * the conditions that only a run decides. A role is represented by its start, a `Step` in the run of the play.
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import type { ByHost } from './by-host.js';
@@ -34,7 +34,7 @@ import type { Step, PlayRun, TaskStep, Scope, Doubts } from './trace.js';
 import { listStepsWithin } from './list-steps.js';
 import { holdsForAny } from './verdicts.js';
 
-/** Roles that depend on each other in many ways are entered this often, unless they allow duplicates. */
+/** The most times that one entry of a role is followed, unless the role allows duplicates. */
 const maxRepeats = 8;
 
 /**
@@ -50,7 +50,7 @@ export type RepeatTest = (
 export function createRepeatTest(): RepeatTest {
   const counts = new Map<RoleUse, number>();
   // For each distinct entry so far, whether all hosts have got to it at least once.
-  const earlier = new Map<string, boolean>();
+  const wasForAllHostsByEntry = new Map<string, boolean>();
   return (parent, use, isForAllHosts) => {
     // Only `include_role` and `import_role` have `args`. They allow duplicates by default.
     if (use.args !== undefined && flagOf(nodeAt(use.args, 'allow_duplicates')) !== false)
@@ -58,8 +58,9 @@ export function createRepeatTest(): RepeatTest {
     const count = (counts.get(use) ?? 0) + 1;
     counts.set(use, count);
     const key = describeEntry(use);
-    const wasForAllHosts = earlier.get(key);
-    earlier.set(key, isForAllHosts || wasForAllHosts === true);
+    const wasForAllHosts = wasForAllHostsByEntry.get(key);
+    wasForAllHostsByEntry.set(key, isForAllHosts || wasForAllHosts === true);
+    // The first entry of its kind always runs.
     if (wasForAllHosts === undefined || allowsDuplicates(parent, use)) return 'yes';
     if (count > maxRepeats) return undefined;
     return wasForAllHosts && isForAllHosts && countsAsRun(parent, use) ? 'no' : 'may';
@@ -74,8 +75,8 @@ export function allowsDuplicates({ run }: Step, { role }: RoleUse): boolean {
 }
 
 /**
- * Whether a role certainly counts as run for a host that has entered it, which takes one task that runs. The roles that it
- * imports run again in any case.
+ * Whether a host that has entered a role certainly skips it the next time. Ansible marks a role as run only if one of
+ * its tasks has run. A role that imports others never counts, since the imported roles run again in any case.
  */
 function countsAsRun(parent: Step, use: RoleUse): boolean {
   const { files } = parent.run.project;
@@ -96,9 +97,13 @@ function importsRoles({ run, play }: Step, use: RoleUse): boolean {
   return linksOf(run.project, play, use).calls.some(({ isStatic }) => isStatic);
 }
 
-/** The entries of roles that a play has had before, each with the scope of its tasks if a host may run them again. */
+/**
+ * Maps the start of each repeated role to the scope of its tasks, or to undefined if no host runs them again.
+ * Like the two maps below, it exists once for each run of a play.
+ */
 const repeats = oncePerObject((_run: PlayRun) => new Map<Step, Scope | undefined>());
 
+/** Records a repeated role for `listSkippedRoles`. */
 export function noteRepeat(role: Step, scope: Scope | undefined): void {
   repeats(role.run).set(role, scope);
 }
@@ -131,6 +136,7 @@ export function noteEntry(step: Step, use: RoleUse): void {
   const hasEntered = (host: string): boolean =>
     before?.(host) === true ||
     findEntryDoubts(step, host)?.every(({ depth }) => depth === 0) === true;
+  // `share` caches the answer for all hosts that are alike.
   entries.set(key, step.run.interpreter.sharing.share(hasEntered));
 }
 
@@ -162,6 +168,7 @@ export function noteRun(role: Step, use: RoleUse): void {
           toVerdict(findDoubtsIn(step, host, iteration)),
         ),
       );
+      // With `run_once`, another host may be the one that runs the task.
       if (runs === 'yes' && !hasFlag(step, 'run_once')) return runs;
       if (runs !== 'no') verdict = 'may';
     }
@@ -173,6 +180,7 @@ export function noteRun(role: Step, use: RoleUse): void {
 /** The scope of a role that a host skips if it has run one of its tasks before. */
 export function unlessRun(parent: Step, outer: Scope, use: RoleUse): Scope {
   const hasRun = earlierRuns(parent.run).get(describeEntry(use));
+  // Without a record, the condition has no `enters`, which means that any host may skip the role.
   if (hasRun === undefined) return withCondition(outer, { reason: 'repeated role' });
   // In the newest versions, `--skip-tags` can also skip the step that marks a role as run.
   const skipTags = parent.run.interpreter.flags?.skipTags ?? [];

@@ -1,4 +1,11 @@
-/** A cache for what a host has at a step, which hosts that are alike share. `by-host.ts` has the rules for `compute`. */
+/**
+ * Caches a result that depends on a host and on a step (a task, or another place in the run of a play), such as the
+ * files that the `src` of a task may name. Hosts that are alike share one result:
+ *
+ *     sharedAt(step, 'sources', (anyHost) => locateAll(step, anyHost))(host)
+ *
+ * `compute` may learn about its host only through `sharing.ask` or other shared results, as `by-host.ts` explains.
+ */
 import type { ByHost } from './by-host.js';
 import type { Step } from './trace.js';
 

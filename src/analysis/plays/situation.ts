@@ -1,6 +1,7 @@
 /**
  * Gives the values of Ansible's own variables, such as `inventory_hostname`, `role_path` and `ansible_play_hosts`, for a
- * host at a step. The table in `../templates/magic-variables.ts` computes them from a `Situation`, which this file fills.
+ * host at one task of a play. That pair is a `Viewpoint`. The table in `../templates/magic-variables.ts` computes the
+ * values from a `Situation`, which this file fills. In a situation, undefined means that a value is not known.
  */
 import { basename } from 'node:path';
 import { nowhere } from '../../base/source/source.js';
@@ -42,9 +43,10 @@ function situationAt(viewpoint: Viewpoint): Situation<Value> {
   const role = step.use?.role;
   return {
     host() {
-      // A host that is made up for an unreadable inventory has no real name, and neither have `noHost` and `otherHost`.
+      // `world` is set if made-up hosts stand in for those of an unreadable inventory. They have no real name.
       if (hosts.world && sharing.ask(isStandInName, host)) return undefined;
-      // `ask(String, host)` records that the result depends on the name itself, so that no other host shares it.
+      // Neither has `noHost`, used while a play is loaded, nor `otherHost`, which is any host outside the inventory.
+      // `ask(String, host)` gives the name, and records that the result depends on it, so that no other host shares it.
       return [noHost, otherHost].includes(sharing.ask(String, host)) ? undefined : host;
     },
     groupNames: () =>
@@ -57,6 +59,7 @@ function situationAt(viewpoint: Viewpoint): Situation<Value> {
       name: role.collection === undefined ? role.name : basename(role.path),
       collection: role.collection,
     },
+    // The variables of the play are not known while Ansible loads it, nor in the made-up play of a service.
     play: step.isLoading || step.play.service ? undefined : describePlay(step),
     flags,
   };
@@ -76,6 +79,8 @@ function describePlay(step: Step): PlaySituation<Value> {
         ? parents.map(({ role }) => ({ name: qualifyName(role), path: role.path })).reverse()
         : undefined;
     },
+    // After a `meta` task that may end the play for some hosts, the list is not known. It is the same for all hosts, so
+    // it is computed `apart` from the current host, and `keep` caches it for the run.
     hosts: () =>
       step.hasEnded === undefined
         ? keep(run, readPlayHosts, () => sharing.apart(() => readPlayHosts(step)))
@@ -86,12 +91,17 @@ function describePlay(step: Step): PlaySituation<Value> {
 /** The hosts of the play in their order, if that is certain. It assumes that no host has failed. */
 function readPlayHosts({ run }: Step): Value | undefined {
   const { hosts, takesVisible } = run.interpreter;
-  const first = run.listHosts().size === 1 ? run.listInOrder() : run.listFirstHosts();
+  // The hosts at the start of the play's list, as far as their order is known.
+  const orderedHosts = run.listHosts().size === 1 ? run.listInOrder() : run.listFirstHosts();
+  // With `takesVisible`, a source of the inventory that was not read is assumed to add no hosts.
   const mayHaveMore =
     hosts.world !== undefined || !(hosts.isComplete || takesVisible) || mayHaveAddedHosts(run);
-  const areAll =
-    first.length === run.listHosts().size && first.every((host) => run.appliesTo(host) === 'yes');
-  return areAll && !mayHaveMore ? knownValue(listAt(nowhere, first)) : undefined;
+  const areAllOrderedAndCertain =
+    orderedHosts.length === run.listHosts().size &&
+    orderedHosts.every((host) => run.appliesTo(host) === 'yes');
+  return areAllOrderedAndCertain && !mayHaveMore
+    ? knownValue(listAt(nowhere, orderedHosts))
+    : undefined;
 }
 
 function qualifyName({ name, path, collection }: Role): string {

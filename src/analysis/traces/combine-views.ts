@@ -1,7 +1,10 @@
 /**
- * Combines the *views* of several plays, each of which is the inventory with the variables that its hosts have in that
- * play, into one inventory. A host gets each variable on which all its views that have it agree. The other variables are
- * *disputed*, and are left out.
+ * Combines the *views* of several plays into one inventory. A view is the inventory with the variables that its hosts
+ * have in one play. A host gets a variable if all views that have it agree on its value:
+ *
+ *     first play:   {port: 80, user: app}
+ *     second play:  {port: 81, tls: true}
+ *     combined:     {user: app, tls: true}    # `port` is *disputed*, and is left out
  */
 
 import { memo } from '../../base/data/memo.js';
@@ -15,32 +18,33 @@ import type { Variable } from '../../inventory/resolve/variables.js';
 import { agree, isDisagreement } from '../answer-model/agree.js';
 import { filterLayer } from '../plays/written-layers.js';
 
-/** `resolved` has all hosts. `disputed` has the variables that any of them lacks in the result. */
+/** `resolved` has all hosts. The result's `disputed` has the variables that are left out for at least one host. */
 export function combineViews(
   resolved: ResolvedInventory,
   views: readonly ResolvedInventory[],
 ): { readonly value: ResolvedInventory; readonly disputed: ReadonlySet<string> } {
   const names = [...new Set(views.flatMap((view) => view.names))].sort(byCodePoint);
   const ranks = new Map(names.map((name, rank) => [name, rank]));
-  const byHost = new Map<string, (readonly [ResolvedHost, ResolvedInventory])[]>();
+  const viewsByHost = new Map<string, (readonly [ResolvedHost, ResolvedInventory])[]>();
   for (const view of views)
-    for (const host of view.hosts) memo(byHost, host.host.name, () => []).push([host, view]);
+    for (const host of view.hosts) memo(viewsByHost, host.host.name, () => []).push([host, view]);
   const allDisputed = new Set<string>();
   const hosts = resolved.hosts.map((listed): ResolvedHost => {
-    const seen = byHost.get(listed.host.name) ?? [];
-    const { owners, disputed } = compareViews(seen.map(([host]) => host));
+    const hostInViews = viewsByHost.get(listed.host.name) ?? [];
+    const { firstViewByName, disputed } = compareViews(hostInViews.map(([host]) => host));
     for (const name of disputed) allDisputed.add(name);
-    // Each variable comes from the first view that has it. With a single view, `owners` is empty, so that view has all.
-    const isOwner = (index: number, name: string): boolean =>
-      !disputed.has(name) && (owners.get(name) ?? 0) === index;
-    const first = seen[0]?.[0] ?? listed;
-    // The rank of a variable is the index of its name in `names`, which differs between the views. The id -1 means none.
+    // Each variable comes from the first view that has it. With a single view the map is empty, so index 0 has all.
+    const isTakenFrom = (index: number, name: string): boolean =>
+      !disputed.has(name) && (firstViewByName.get(name) ?? 0) === index;
+    const hostInFirstView = hostInViews[0]?.[0] ?? listed;
+    // The `rank` of a variable is the index of its name in `names`, which differs between the views. Its `id` marks a
+    // value that several hosts share, and -1 means none.
     const variables = (): readonly Variable[] =>
-      seen
+      hostInViews
         .flatMap(([host, view], index) =>
           host
             .variables()
-            .filter(({ name }) => isOwner(index, name))
+            .filter(({ name }) => isTakenFrom(index, name))
             .map((variable) => ({
               ...variable,
               rank: ranks.get(view.names[variable.rank] ?? '') ?? -1,
@@ -48,18 +52,19 @@ export function combineViews(
             })),
         )
         .sort((a, b) => a.rank - b.rank);
+    // The maps of variables of all views, each reduced to the variables that are taken from its view.
     const listLayers = (): readonly Layer[] =>
-      seen.flatMap(([host, view], index) =>
+      hostInViews.flatMap(([host, view], index) =>
         layersOf(host, view.inventory)
-          .map((layer) => filterLayer(layer, (name) => isOwner(index, name)))
+          .map((layer) => filterLayer(layer, (name) => isTakenFrom(index, name)))
           .filter(({ vars }) => index === 0 || vars.entries.length > 0),
       );
-    const allFiles = seen.flatMap(([{ files }]) => files ?? []);
+    const varsFiles = hostInViews.flatMap(([{ files }]) => files ?? []);
     // `isAlone` says that the host shares its lists with no other.
-    const combined = { ...first, isAlone: true, variables };
-    if (seen.length === 1 || allFiles[0] === undefined) return combined;
-    const fileNames = new Map(allFiles.flatMap((files) => [...files.names]));
-    return { ...combined, files: { ...allFiles[0], names: fileNames, listLayers } };
+    const combined = { ...hostInFirstView, isAlone: true, variables };
+    if (hostInViews.length === 1 || varsFiles[0] === undefined) return combined;
+    const fileNames = new Map(varsFiles.flatMap((files) => [...files.names]));
+    return { ...combined, files: { ...varsFiles[0], names: fileNames, listLayers } };
   });
   return {
     value: { ...resolved, hosts, names, listed: resolved.listed ?? resolved },
@@ -67,19 +72,22 @@ export function combineViews(
   };
 }
 
-/** `owners` has the index of the first view with each variable, unless there is only one view. */
+/**
+ * Takes one host as each view has it. `firstViewByName` gives the index of the first view with each variable. It is
+ * empty if there is only one view.
+ */
 function compareViews(hosts: readonly ResolvedHost[]): {
-  readonly owners: ReadonlyMap<string, number>;
+  readonly firstViewByName: ReadonlyMap<string, number>;
   readonly disputed: ReadonlySet<string>;
 } {
   const values = (hosts.length > 1 ? hosts.map(receivedValues) : []).flatMap((received, index) =>
     Array.from(received, ([name, written]) => ({ name, written, index })),
   );
-  const owners = new Map<string, number>();
+  const firstViewByName = new Map<string, number>();
   const disputed = new Set<string>();
   for (const [name, alike] of groupedBy(values, (value) => value.name)) {
-    owners.set(name, alike[0].index);
+    firstViewByName.set(name, alike[0].index);
     if (isDisagreement(agree(alike))) disputed.add(name);
   }
-  return { owners, disputed };
+  return { firstViewByName, disputed };
 }

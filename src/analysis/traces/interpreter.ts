@@ -1,6 +1,7 @@
 /**
- * Sets up the interpreter of plays for a project and its hosts, with the settings of `ansible.cfg` and the installed
- * version of Ansible.
+ * Sets up the *interpreter*, which follows the plays of a project for all its hosts without running them. The object
+ * that is built here has what all plays share: the settings of `ansible.cfg`, the installed version of Ansible, and
+ * caches.
  */
 import { memo, once } from '../../base/data/memo.js';
 import type { Project } from '../playbooks/model.js';
@@ -14,10 +15,14 @@ import { parsedOf } from '../templates/parse-template.js';
 import type { PlaySettings } from '../../ansible/vars-files/play-settings.js';
 import { mergesMaps } from '../../inventory/vars-files/folder-settings.js';
 
+/**
+ * With `takesVisible`, files that cannot be read and unknown `-e` are assumed to set nothing, and the installed Ansible
+ * is assumed to run the plays. Without it, any version may. `flags` has the `--tags` and `--limit` of one command line.
+ */
 interface InterpreterOptions extends Partial<Pick<Interpreter, 'takesVisible' | 'flags'>> {
   readonly hosts: Hosts;
   readonly settings?: PlaySettings;
-  /** False to compute everything for each host. The answers are the same. */
+  /** By default, hosts that are alike share their results. False computes the same answers for each host anew. */
   readonly isShared?: boolean | undefined;
 }
 
@@ -27,18 +32,24 @@ export function openInterpreter(
 ): Interpreter {
   const { files } = project;
   const merges = settings?.mergesMaps ?? mergesMaps(files.all.config());
-  const kept = new Map<object, Map<unknown, unknown>>();
+  const cacheByOwner = new Map<object, Map<unknown, unknown>>();
+  // The controller is the installed Ansible, with its version and its settings for templates.
   const controller =
     takesVisible && settings ? readController(files.all.machine, settings) : undefined;
   const version = controller?.version;
-  const installed = /^2\.1[0-4]\./.test(version ?? '') ? 'up to 2.14' : 'from 2.15';
+  // ansible-core 2.15 has changed what the `vars` of a role's entry reach and beat.
+  const versionRange = /^2\.1[0-4]\./.test(version ?? '') ? 'up to 2.14' : 'from 2.15';
   return {
     project,
     hosts,
     takesVisible,
     controller,
     flags,
-    layers: openWrittenLayers(files, merges ? 'merge' : 'replace', version ? installed : undefined),
+    layers: openWrittenLayers(
+      files,
+      merges ? 'merge' : 'replace',
+      version ? versionRange : undefined,
+    ),
     templates: createTemplateRunner(
       settings && once(() => controller ?? readController(files.all.system, settings)),
       parsedOf(files.all.texts),
@@ -47,7 +58,7 @@ export function openInterpreter(
     sharing: createSharing(isShared),
     keep: <T>(owner: object, key: unknown, compute: () => T) =>
       memo(
-        memo(kept, owner, () => new Map()),
+        memo(cacheByOwner, owner, () => new Map()),
         key,
         compute,
       ) as T,

@@ -20,47 +20,60 @@ export interface KeyRead {
   readonly hosts: readonly string[];
 }
 
-/** Returns a function that finds the first read of one of `paths` in `variable` that applies to some of `hosts`. */
+/**
+ * Returns a function that finds the first read of one of `paths` in `variable` that applies to some of `hosts`.
+ * For `limits.disk.size`, the variable is `limits` and the path is `['disk', 'size']`.
+ */
 export function keyReadFinder(
   files: LintedFiles,
   linted: LintedHosts,
 ): (variable: string, paths: readonly Keys[], hosts: readonly string[]) => KeyRead | undefined {
   const { nameInAnsible } = findSpellings(linted.resolved.inventory);
-  const listReached = reachFinder(files, linted);
-  const reads = new Map<string, ReadonlyMap<string, readonly NameRead[]>>();
-  const index = (variable: string): ReadonlyMap<string, readonly NameRead[]> =>
+  const selectHostsAt = reachFinder(files, linted);
+  const readsByVariable = new Map<string, ReadonlyMap<string, readonly NameRead[]>>();
+  const indexByFirstKey = (variable: string): ReadonlyMap<string, readonly NameRead[]> =>
     groupedBy(listNeeded(files, nameInAnsible(variable)), ({ keys }) => keys[0]?.key);
   return (variable, paths, candidates) => {
     for (const keys of paths)
-      for (const read of memo(reads, variable, index).get(keys[0] ?? '') ?? []) {
+      for (const read of memo(readsByVariable, variable, indexByFirstKey).get(keys[0] ?? '') ??
+        []) {
         if (!needsPath(read, keys)) continue;
-        const hosts = read.through === 'hostvars' ? candidates : listReached(read.span, candidates);
+        // Through `hostvars`, a file can read the variables of any host.
+        const hosts =
+          read.through === 'hostvars' ? candidates : selectHostsAt(read.span, candidates);
         if (hosts.length > 0) return { span: read.span, keys, hosts };
       }
     return undefined;
   };
 }
 
-/** Whether a read fails without the key at `path`. `limits.get('disk').size` does not need `disk`, but it needs `disk.size`. */
+/**
+ * Whether a read fails without the key at `path`. `limits.get('disk').size` does not need `disk`, but it needs
+ * `disk.size`. The `guard` of a key is what protects its read, such as `get`, `default` or `is defined`.
+ */
 function needsPath({ keys }: NameRead, path: Keys): boolean {
   const last = keys[path.length - 1];
   const hasPath = path.every((key, depth) => keys[depth]?.key === key);
   return hasPath && last !== undefined && !expectsUnset(last.guard);
 }
 
-/** The reads of a variable, without those of a key for which the same file has a default or an `is defined` anywhere. */
+/**
+ * Lists the reads of a variable that rely on their keys. If a file has `limits.disk is defined` or a default for
+ * `limits.disk` anywhere, its reads of `limits.disk` and `limits.disk.size` are left out.
+ */
 function listNeeded({ project, sources }: LintedFiles, name: string): readonly NameRead[] {
   const reads = findReads(project, name, sources);
-  const identify = ({ span, keys }: NameRead, length: number): string =>
+  // Identifies the file of a read together with its first `length` keys.
+  const identifyPath = ({ span, keys }: NameRead, length: number): string =>
     [span.source.path, ...keys.slice(0, length).map(({ key }) => key)].join('\n');
-  const guarded = new Set(
+  const guardedPaths = new Set(
     reads.flatMap((read) => {
       const last = read.keys.at(-1);
-      return last && expectsUnset(last.guard) ? identify(read, read.keys.length) : [];
+      return last && expectsUnset(last.guard) ? identifyPath(read, read.keys.length) : [];
     }),
   );
   return reads.filter(
-    (read) => !read.keys.some((_key, depth) => guarded.has(identify(read, depth + 1))),
+    (read) => !read.keys.some((_key, depth) => guardedPaths.has(identifyPath(read, depth + 1))),
   );
 }
 

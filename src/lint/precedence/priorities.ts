@@ -1,4 +1,11 @@
-/** Finds `ansible_group_priority` where Ansible ignores it, and a priority in spite of which a deeper group wins. */
+/**
+ * Finds an `ansible_group_priority` that does not do what its author expects. Either it stands where Ansible ignores
+ * it, as in `group_vars/web.yml`, or a deeper group wins in spite of it:
+ *
+ *     [web:vars]
+ *     ansible_group_priority=10
+ *     port=80                      # loses to the `port` of `paris`, if `paris` is a child of the group `france`
+ */
 import { findAnsibleRule } from '../../ansible/layers/loss-rules.js';
 import { isSameData } from '../../ansible/ordinary/host-layers.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -66,15 +73,19 @@ export function findOutrankedPriorities(
   files: LintedFiles,
   hosts: LintedHosts,
 ): readonly Foldable[] {
-  const doubts = openDoubts(files, hosts);
+  // Finds the sources of the inventory that were not read, and that could prove a finding wrong.
+  const unreadSources = openDoubts(files, hosts);
+  // In an override, `high` is the variable that wins and `low` the one that loses. The `layer` of each is the map of
+  // variables that has it, and is named after its group. The rule is the reason why Ansible prefers `high`.
   const byRule = groupedBy(
     hosts.listOverrides().overrides,
     ({ high, low }) => findAnsibleRule(high.layer, low.layer).rule,
   );
-  // The groups that win some value by their priority.
-  const deciding = new Set(byRule.get('priority')?.map(({ high }) => high.layer.name));
+  const groupsWinningByPriority = new Set(
+    byRule.get('priority')?.map(({ high }) => high.layer.name),
+  );
   // The values that are lost by depth, grouped by the losing group, if that has the higher priority.
-  const outranked = groupedBy(byRule.get('depth') ?? [], ({ high, low, winner, loser }) => {
+  const lossesByGroup = groupedBy(byRule.get('depth') ?? [], ({ high, low, winner, loser }) => {
     const deep = high.layer.rank?.group;
     const shallow = low.layer.rank?.group;
     // The default priority is 1, so a raised one is above that, and above that of the winner.
@@ -82,7 +93,7 @@ export function findOutrankedPriorities(
     return isOutranked && !isSameData(winner.node, loser.node) ? shallow?.name : undefined;
   });
   return listPriorities(files, hosts).flatMap(({ group, span }) => {
-    const losses = outranked.get(group);
+    const losses = lossesByGroup.get(group);
     if (span === undefined || losses === undefined) return [];
     const [{ high }] = losses;
     const names = losses
@@ -97,8 +108,11 @@ export function findOutrankedPriorities(
           'The group loses to a deeper one, because a priority only orders groups of the same depth.',
       },
     });
-    const doubt = doubts.ofWinner(losses[0]);
-    return unlessRefuted({ diagnostic: deciding.has(group) ? asHint(finding) : finding }, doubt);
+    const unreadSource = unreadSources.ofWinner(losses[0]);
+    return unlessRefuted(
+      { diagnostic: groupsWinningByPriority.has(group) ? asHint(finding) : finding },
+      unreadSource,
+    );
   });
 }
 

@@ -1,10 +1,14 @@
 /**
- * Reports the values of an inventory or a variables file that no host ends up with. It is a warning if a new member of the
- * group would lose the value too, or if a variables file silently wins over the inventory file. It is a hint if each
- * current host merely overrides a default, or if the winner has the same value.
+ * Reports the values of an inventory or a variables file that no host ends up with:
+ *
+ *     [web:vars]
+ *     port=80        # never takes effect if `group_vars/web.yml` sets `port` too
+ *
+ * It is a warning if a new member of the group would lose the value too, or if a variables file silently wins over the
+ * inventory file. It is a hint if each current host merely overrides a default, or if the winner has the same value.
  *
  * A *layer* is one map of variables. Its `name` is that of its group, and is undefined for the variables of a host.
- * `replacements` has a list of the higher values for each combination of layers that hosts have.
+ * Here `layer` has the unused value, and `high` is a layer or a value with a higher precedence.
  */
 import { describeLayer } from '../../ansible/layers/host-layers.js';
 import { findAnsibleRule } from '../../ansible/layers/loss-rules.js';
@@ -24,14 +28,19 @@ import { oncePerObject } from '../../base/data/memo.js';
 import type { FileLayer } from '../../inventory/resolve/host-files.js';
 import type { VarsUse } from '../../analysis/vars-use/vars-use.js';
 
+/**
+ * `replacements` has the values that beat the unused one, in one list for each combination of layers that hosts have.
+ * `use` finds what else reads a variables file, and `doubts` finds the unread sources that could refute a finding.
+ */
 export function checkUnusedValue(
   value: UnusedValue,
   { use, groups, doubts }: OverrideContext,
 ): readonly Foldable[] {
   const { layer, entry, replacements } = value;
   const file = isFileLayer(layer) ? layer : undefined;
+  // The value may take effect in another place.
   if (isAliased(value) || (file && isReadByPath(file, use))) return [];
-  const isShared = file !== undefined && isReadByOthers(file, use);
+  const isReadByOtherInventory = file !== undefined && isReadByOthers(file, use);
   /** The highest replacement whose layer passes the test, for each combination of layers. Undefined if one has none. */
   const findOnAllHosts = (test: (high: Layer) => boolean): readonly Setting[] | undefined => {
     const winners = replacements.map((list) => list.findLast((high) => test(high.layer)));
@@ -44,14 +53,15 @@ export function checkUnusedValue(
       : layer.name && doubts.ofMembers('group_vars', layer.name);
   // Whether hosts besides the known ones may get the value. For `all`, the implicit `localhost` is such a host.
   const mayReachOtherHosts = (): boolean =>
-    isShared ||
+    isReadByOtherInventory ||
     layer.name === 'all' ||
     groups.mayGrow(layer.name ?? '') ||
     findUnreadSource() !== undefined;
   // Whether every host that gets the losing layer must get the layer `high` too.
   const winsOnNewHostsToo = (high: Layer): boolean => {
     // Another inventory has other groups, so only a file for the same group in the same folder is certain to apply.
-    if (isShared) return varsFolderOf(high) === varsFolderOf(layer) && high.name === layer.name;
+    if (isReadByOtherInventory)
+      return varsFolderOf(high) === varsFolderOf(layer) && high.name === layer.name;
     // A typed inventory gives its values only to its own hosts.
     if (isTypedLayer(high) && mayReachOtherHosts()) return false;
     return (
@@ -59,15 +69,17 @@ export function checkUnusedValue(
       (high.name !== undefined && groups.contains(high.name, layer.name))
     );
   };
-  // Whether `group_vars` beat the variables of a group in the inventory file, although their group is not within that
-  // one.
+  // Whether a file in `group_vars` beats a group in the inventory file without being for that group or a child of it,
+  // as `group_vars/all.yml` beats `[web:vars]`.
   const isFileOverInventory = (high: Layer): boolean =>
     layer.kind === 'group' &&
     high.kind === 'group_vars' &&
     !groups.contains(layer.name ?? '', high.name ?? '');
 
   const permanentWinners = findOnAllHosts(winsOnNewHostsToo);
+  // A host that we do not know may still get the value.
   if (permanentWinners === undefined && mayReachOtherHosts()) return [];
+  // These two kinds of winners make a warning. Any other winner only overrides a default.
   const surprisingWinners = permanentWinners ?? findOnAllHosts(isFileOverInventory);
   const winners = surprisingWinners ?? findOnAllHosts(() => true) ?? [];
   const differentWinner = winners.find((high) => !isSameData(high.entry.value, entry.value));
@@ -91,6 +103,7 @@ function varsFolderOf(layer: Layer): string | undefined {
   return isFileLayer(layer) ? findVarsFolder(layer) : undefined;
 }
 
+/** A quick test for an alias such as `*defaults` in a file. */
 const hasAliases = oncePerObject(({ text }: Source) => /[\s[,]\*\w/.test(text));
 
 /** Whether an alias or a merge key may copy the value to another place. */

@@ -1,6 +1,6 @@
 /**
- * A quick first pass for `lists-as-text.ts`. It finds the values that may build a list between literal brackets, and
- * their carriers: the names of the variables and keys that may hold such a list.
+ * Finds the values that may build a list between literal brackets, and their *carriers*: the names of the variables and
+ * keys that may hold such a list. This is a quick first pass for the rule in `lists-as-text.ts`.
  *
  *     ports: "[{{ first }}, {{ second }}]"    # `ports` is a carrier
  *     open_ports: "{{ ports }}"               # and so is `open_ports`
@@ -17,7 +17,7 @@ import { findListShape } from './list-shape.js';
 import type { ParsedJinja } from './parsed-jinja.js';
 import { findSoleOutput } from '../../analysis/templates/parse-template.js';
 
-/** The keywords that loop over a list, and also open the lists in it. */
+/** The keywords that loop over a list, and also over the items of the lists in it. */
 export const nestedLoops = ['with_items', 'with_indexed_items', 'with_nested', 'with_together'];
 /** All keywords that loop over a list. */
 export const loops: ReadonlySet<string> = new Set(['loop', 'with_list', ...nestedLoops]);
@@ -41,19 +41,22 @@ export function listWords(code: string): readonly string[] {
 export function listCarriers(
   project: Project,
   built: ReadonlySet<ParsedJinja>,
-  all: readonly ParsedJinja[],
+  allTexts: readonly ParsedJinja[],
 ): ReadonlySet<string> {
-  const names = new Set([...built].flatMap(({ text }) => listHolders(project, text)));
-  const passing = all.filter(({ text, statements }) => text.keys && findSoleOutput({ statements }));
+  const carriers = new Set([...built].flatMap(({ text }) => listHolders(project, text)));
+  // Only a value that is one `{{ … }}` and nothing else can pass a list on. `keys` lead to a value in its YAML file.
+  const passingValues = allTexts.filter(
+    ({ text, statements }) => text.keys && findSoleOutput({ statements }),
+  );
   const byWord = groupedBy(
-    passing.flatMap(({ text }) => listWords(text.value).map((word) => ({ word, text }))),
+    passingValues.flatMap(({ text }) => listWords(text.value).map((word) => ({ word, text }))),
     ({ word }) => word,
   );
   // The loop also visits the names that it adds. Too many values pass on an `item` to follow them all.
-  for (const name of names)
+  for (const name of carriers)
     for (const { text } of name === 'item' ? [] : (byWord.get(name) ?? []))
-      for (const holder of listHolders(project, text)) names.add(holder);
-  return names;
+      for (const holder of listHolders(project, text)) carriers.add(holder);
+  return carriers;
 }
 
 /**

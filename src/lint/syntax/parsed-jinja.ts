@@ -2,6 +2,8 @@
  * Collects all Jinja of a project, and parses it once for all rules that read it. That is the conditions and arguments
  * of tasks, the variables that are loaded, and the templates that a task, a service or another text names. A text that
  * several plays use may be listed several times.
+ *
+ * Each text has a `usage`, which says where Ansible evaluates it. The text is *reached* if some play gets to it.
  */
 import { dirname } from 'node:path';
 import { parseCode, noOptions } from '../../analysis/jinja/parse-code.js';
@@ -50,7 +52,7 @@ function parseAll(project: Project, texts: JinjaText[]): readonly ParsedJinja[] 
   const parsed: ParsedJinja[] = [];
   // A template is read once for each set of options. It is reached if any text that names it is.
   const usagesByTemplate = new Map<string, Usage[]>();
-  const follow = (path: string, options: TemplateOptions, usage: Usage): void => {
+  const addTemplate = (path: string, options: TemplateOptions, usage: Usage): void => {
     // The first usage reads the template. `testAny` keeps the list, and so also sees the usages that are added later.
     memo(usagesByTemplate, [path, ...options].join('\n'), () => {
       const usages: Usage[] = [];
@@ -65,12 +67,13 @@ function parseAll(project: Project, texts: JinjaText[]): readonly ParsedJinja[] 
     const { usage, span } = text;
     const check = parseCode(text);
     parsed.push({ ...check, text });
+    // The templates that the text names, as in `{% include 'head.j2' %}` and `lookup('template', 'motd.j2')`.
     for (const { name, options } of check.named) {
       // A name such as `{{ item }}.j2` would fit every template.
       if (!hasFixedText(toPattern(name.replace(/\.j2$/, '')))) continue;
       for (const place of usage.listPlaces())
         for (const path of locate({ ...place, file: span.source.path }, 'templates', name).paths)
-          follow(path, options, usage);
+          addTemplate(path, options, usage);
     }
   }
   return parsed;

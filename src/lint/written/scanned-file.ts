@@ -61,18 +61,21 @@ export function scanVarsFiles(
 
 /** Playbooks, files of tasks, the variables files of plays and roles, and `others`, for their ignore comments. */
 export function scanTaskFiles(project: Project, others: readonly Source[]): readonly LintedFile[] {
+  // The maps of variables that plays and roles add, which rank below or above the inventory.
   const { below, above } = listPossibleVars(project);
-  const ofVars = [...below, ...above]
+  const loadedVarsFiles = [...below, ...above]
     .map(({ vars }) => vars.source)
+    // Leaves out `group_vars` and `host_vars`, which `scanVarsFiles` covers.
     .filter(({ path }) => findVarsParent(project, path) === undefined);
-  const ofRoles = listRoleVarsFiles(project).flatMap(
+  const roleVarsFiles = listRoleVarsFiles(project).flatMap(
     (path) => project.files.readIf(path, () => true) ?? [],
   );
   const sources = firstOfEach(
-    [...listTaskSources(project), ...ofVars, ...ofRoles, ...others],
+    [...listTaskSources(project), ...loadedVarsFiles, ...roleVarsFiles, ...others],
     ({ path }) => project.files.realPath(path),
   );
   return sources.map((source) =>
+    // Every ignore comment has this text, so a file without it need not be scanned.
     source.text.includes('inventory-script:')
       ? (scanFile(source, 'tasks') ?? withCommentLines(source))
       : withoutItems(source, 'tasks'),
@@ -84,13 +87,14 @@ function withCommentLines(source: Source): LintedFile {
   const comments = Array.from(source.text.matchAll(/^( *)#/gm), ({ 1: indent = '', index }) =>
     commentAt(source.text, index + indent.length, index),
   );
-  // Other codes cannot be reported in such a file, so their comments would count as unused.
-  const accepting = comments.filter(({ text }) =>
+  // Only these codes can be reported in such a file. An ignore comment for any other code would count as unused.
+  const usableComments = comments.filter(({ text }) =>
     /broken-(?:playbook|file)|not-checked/.test(text),
   );
-  return { ...withoutItems(source, 'tasks'), comments: accepting };
+  return { ...withoutItems(source, 'tasks'), comments: usableComments };
 }
 
+/** A file that counts as scanned, but has no keys or comments for the rules to look at. */
 function withoutItems(source: Source, content: LintedFile['content']): LintedFile {
   return { content, root: createItem(startOf(source), {}), targets: [], comments: [] };
 }

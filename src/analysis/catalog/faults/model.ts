@@ -1,6 +1,9 @@
 /**
- * A fault is the reason why a call fails. The catalog gives each call at most one, and `tasks` and `diff` only read it.
- * `README.md` in the folder above has a table of the kinds.
+ * The type of a *fault*: the reason why a call of a module would fail on a host, as found without running it.
+ *
+ *     - debug: {msg: "{{ prot }}"}    # a fault of the kind `expression`, with `prot` in `missingNames`
+ *
+ * A call has at most one fault. The commands `tasks` and `diff` report it. `../README.md` has a table of the kinds.
  */
 import type { Span } from '../../../base/source/source.js';
 import type { Gap } from '../../playbooks/project-files.js';
@@ -10,9 +13,9 @@ import type { WrongWord } from '../../vocabulary/model.js';
 type Cause =
   /** Jinja fails on a loop, a condition, an argument or a template file. */
   | { readonly kind: 'expression'; readonly message: string }
-  /** It reads a variable whose value Jinja cannot parse, such as `"{{ port }"`. `reader` is the expression that does. */
+  /** The expression `reader` reads a variable whose value Jinja cannot parse, such as `"{{ port }"`. */
   | { readonly kind: 'broken variable'; readonly reader: string }
-  /** Only a part that a run may not get to lacks a variable, such as a later condition or one of several sources. */
+  /** A variable is undefined in a part that a run may not get to, such as a later condition or a second source. */
   | { readonly kind: 'needed name' }
   /** A condition gives this type, which ansible-core 2.19 and later refuse. */
   | { readonly kind: 'no boolean'; readonly type: string }
@@ -32,13 +35,13 @@ type Cause =
   | { readonly kind: 'missing handler'; readonly name: string }
   /** Ansible refuses the file or role that an include loads. */
   | { readonly kind: 'refused include'; readonly message: string }
-  /** A role or file of tasks or variables is not there. It may only not be installed. */
+  /** A role or a file of tasks or variables is missing, perhaps only because it is not installed. `gap` names it. */
   | { readonly kind: 'missing part'; readonly gap: Gap };
 
 export type Fault = Cause & {
   /** The task, or the place in its template file. */
   readonly span: Span;
-  /** The condition, loop or keyword that fails, as it is written. An argument that fails has its code in a hole. */
+  /** The condition, loop or keyword that fails, as it is written. The code of an argument stays in that argument. */
   readonly code: string | undefined;
   /** The undefined variables that make it fail. */
   readonly missingNames: readonly string[];
@@ -50,7 +53,7 @@ export type Fault = Cause & {
   readonly isCertain: boolean;
   /** True if only a run decides whether Ansible gets to it. */
   readonly isConditional: boolean;
-  /** True if Ansible makes a result of it, which `failed_when` then judges. */
+  /** True if Ansible turns the failure into a result of the task, which `failed_when` then judges. */
   readonly givesResult: boolean;
   /** True if `ignore_errors`, a `rescue` or `failed_when` may let the host go on. */
   readonly isCaught: boolean;

@@ -1,11 +1,15 @@
 /**
- * `group_by` and `add_host`. Each records a *write*, a change that later steps see, which says what groups a host *joins*:
+ * Records which groups and hosts `group_by` and `add_host` create, so that later tasks and plays see them:
  *
  *     - group_by: {key: "os_{{ os }}", parents: [linux]}    # the host that runs it joins
  *     - add_host: {name: db9, groups: [db], port: 5432}     # runs once; `db9` joins, and gets `port`
  *
- * A write has `effects`, the evaluated joins of a host, each with its *doubts*: the conditions that only a run decides.
- * It also has `guesses`, the joins that the text of the task allows, for a step that must not evaluate the task.
+ * A `Join` is one group that a host joins. Each task leaves a *write*, which describes its joins in two ways:
+ * - `effects` evaluates the task for a host. Each join comes with its *doubts*, the conditions that only a run decides.
+ * - `guesses` goes by the text of the task alone. It serves an earlier task that may see the joins, as with `serial`.
+ *
+ * `sharing.once` caches one result for all hosts, and `sharing.share` one for all hosts that are alike. A shared
+ * function must learn about its host through `sharing.ask`. `keep` is a plain cache.
  */
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { oncePerObject } from '../../../base/data/memo.js';
@@ -42,6 +46,7 @@ export function groupBy(step: TaskStep): void {
     const certainParents = parents.filter(({ isCertain }) => isCertain);
     // The host may get into any group that an uncertain parent can be, so each is a join of its own.
     const possibleParents = parents.filter(({ isCertain }) => !isCertain);
+    // With `run_once`, only the first host joins, so the join is not certain for any host.
     const isCertain = possibleParents.length === 0 && !isForFirstHost;
     return [
       ...resolveArguments(step, variables, ['key']).map((key) =>
@@ -62,6 +67,7 @@ export function groupBy(step: TaskStep): void {
     listLinks().filter(({ group = '' }) => hosts.read().groups.has(group)),
   );
   // If a group of the inventory gets a parent, its members may get that parent too, without running the task.
+  // `ownDoubt` marks a change that may not happen.
   const withMembers: Effects<Join> = (host) => [
     ...joinsOf(host),
     ...listInventoryLinks()
@@ -119,9 +125,9 @@ export function addHost(step: TaskStep): void {
     }),
   );
   // Builds the effects of a write. `list` picks the joins or the layers from each addition that may name the host.
-  const select = <Change>(list: (addition: Addition) => readonly Change[]): Effects<Change> =>
+  const toEffects = <Change>(list: (addition: Addition) => readonly Change[]): Effects<Change> =>
     sharing.share((host) => {
-      const find = finderIn(additions(host));
+      const find = additionFinder(additions(host));
       return sharing.ask(find, host).flatMap(({ change, doubts }) =>
         list(change).map((part) => ({
           change: part,
@@ -129,12 +135,13 @@ export function addHost(step: TaskStep): void {
         })),
       );
     });
+  // The hosts and groups that the text of the task names. A name without fixed text (`isOpen`) may be any.
   const written = readCreated(step.play, step.task);
   const mayName = (host: string): boolean =>
     written.some(
       (created) => created.kind === 'host' && (created.isOpen || canCreate(created, host)),
     );
-  const ifNamed =
+  const forNamedHosts =
     <Change>(changes: readonly Change[]): ByHost<readonly Change[]> =>
     (host) =>
       sharing.ask(mayName, host) ? changes : [];
@@ -142,33 +149,36 @@ export function addHost(step: TaskStep): void {
   appendJoins({
     step,
     isShared: true,
-    effects: select(({ joins }) => joins),
-    guesses: ifNamed(groups),
+    effects: toEffects(({ joins }) => joins),
+    guesses: forNamedHosts(groups),
     written,
     listCreated: () => written,
   });
-  const guesses = ifNamed(entries.map((entry) => guessLayer(step, 'add_host', entry)));
+  const guesses = forNamedHosts(entries.map((entry) => guessLayer(step, 'add_host', entry)));
   step.run.state.added.append(
-    countWrite({ step, isShared: true, effects: select(({ layers }) => layers), guesses }),
+    countWrite({ step, isShared: true, effects: toEffects(({ layers }) => layers), guesses }),
     entries.map(({ key }) => key),
   );
 }
 
-const nothing: readonly Effect<Addition>[] = [];
+const noAdditions: readonly Effect<Addition>[] = [];
 
 /**
  * Returns a function that gives the additions which may name a host. Hosts with the same additions mostly get the same
  * list.
  */
-const finderIn = oncePerObject((all: readonly Effect<Addition>[]): Effects<Addition> => {
-  const byName = groupedBy(all, ({ change }) => change.name.text);
-  const patterns = [...byName.keys()].filter(isTemplated).map(toPattern);
-  return (host) => {
-    if (!patterns.some((pattern) => fitsPattern(pattern, host))) return byName.get(host) ?? nothing;
-    const fitting = all.filter(({ change }) => mayBe(change.name.text, host));
-    return fitting.length === all.length ? all : fitting;
-  };
-});
+const additionFinder = oncePerObject(
+  (additions: readonly Effect<Addition>[]): Effects<Addition> => {
+    const byName = groupedBy(additions, ({ change }) => change.name.text);
+    const patterns = [...byName.keys()].filter(isTemplated).map(toPattern);
+    return (host) => {
+      if (!patterns.some((pattern) => fitsPattern(pattern, host)))
+        return byName.get(host) ?? noAdditions;
+      const fitting = additions.filter(({ change }) => mayBe(change.name.text, host));
+      return fitting.length === additions.length ? additions : fitting;
+    };
+  },
+);
 
 function appendJoins(write: JoinWrite): void {
   const { run } = write.step;
@@ -252,6 +262,7 @@ function toJoin(
 
 /** The join that a task may make, judged from its text alone. */
 function asGuess(created: Created): Join {
+  // A pattern is a list of the fixed texts between templates, so a name without a template has only one.
   const [[group, ...rest] = []] = created.patterns;
   const isNamed = group !== undefined && rest.length === 0 && !created.isOpen;
   return { ...created, ...(isNamed && { group }), parents: [], isCertain: false };

@@ -1,9 +1,13 @@
 /**
- * `set_fact` and `register`. Each records a write, which gives the variables that the task sets for a host, as layers. The
- * templates of `set_fact` are evaluated with the variables at the task, so later steps see their results.
+ * Records which variables `set_fact` and `register` set for each host, so that later tasks see them:
  *
- * A *write* is a change that later steps see, and a *layer* is a map of variables. *Doubts* are the conditions for a
- * change that only a run decides; `ownDoubt` stands for those of the task itself, such as its `when`.
+ *     - set_fact: {url: "http://{{ inventory_hostname }}"}    # `url` is `http://web1` on `web1`
+ *     - {command: date, register: now}                        # `now` is set, and only a run knows its value
+ *
+ * Each task appends a `Write` to the facts of the run. A write is evaluated only when a later step (a task in the run)
+ * reads it. It gives a *layer*, a map of variables, for each name that the task sets, together with its *doubts*: the
+ * conditions for setting it that only a run decides. `ownDoubt` stands for those of the task itself, such as its
+ * `when`.
  */
 import { isSelected } from '../tags.js';
 import { spanOf } from '../../../base/source/source.js';
@@ -38,6 +42,7 @@ import { type PlayLayer, plainLayer, mayApply } from '../written-layers.js';
 
 export function setFact(step: TaskStep): void {
   noteComputedArguments(step);
+  // `keep(owner, key, compute)` is a cache. A function such as `setFact` only serves as a unique key.
   setFacts(
     step,
     step.run.interpreter.keep(step.task, setFact, () => listAssigned(step.task)),
@@ -67,11 +72,11 @@ export function register(step: TaskStep): void {
       const entry = { ...spanOf(span), key: name, value: undecidedAt(span) };
       return toLayer(step, 'register', { entry, name, value: unknownValue('result', span) });
     });
-    const list = (host: string): Effect<PlayLayer>[] => [
+    const listEffects = (host: string): Effect<PlayLayer>[] => [
       { change, doubts: findEntryDoubts(step, host) ?? [] },
     ];
     // `false`: `delegate_facts` does not apply to a registered result.
-    step.run.state.facts.append(toWrite(step, list, [change], false), [name]);
+    step.run.state.facts.append(toWrite(step, listEffects, [change], false), [name]);
   }
 }
 
@@ -94,18 +99,18 @@ function assignAll(
   host: string,
   entries: readonly Entry[],
 ): readonly Effect<PlayLayer>[] {
-  const outer = variablesAt({ step, host });
+  const variablesBefore = variablesAt({ step, host });
   const facts = new Map<string, Fact>();
-  // What the earlier iterations have set. If that only may have happened, the value from before the task is possible too.
+  // Reads what the earlier iterations have set. If they may have been skipped, the value from before is possible too.
   const readEarlier = (name: string): Value | undefined => {
     const fact = facts.get(name);
     if (fact?.doubts.includes(ownDoubt) !== true) return fact?.value;
-    return oneOf([fact.value, outer.read(name)], fact.entry);
+    return oneOf([fact.value, variablesBefore.read(name)], fact.entry);
   };
-  const iterations = listIterations(step, outer);
+  const iterations = listIterations(step, variablesBefore);
   // `anyItem` marks a loop whose items are not known. If it is over a map, its possible entries can often be listed.
-  const possible = iterations[0]?.anyItem && listPossibleIterations(step, host);
-  for (const iteration of possible ?? iterations) {
+  const possibleIterations = iterations[0]?.anyItem && listPossibleIterations(step, host);
+  for (const iteration of possibleIterations ?? iterations) {
     const readItem = overlayOf(iteration);
     // The variables that beat all others in this iteration: its item, and what the earlier iterations have set.
     const overlay = (name: string): Value | undefined => {
@@ -119,12 +124,13 @@ function assignAll(
       );
     };
     const doubts = findDoubtsIn(step, host, iteration, overlay);
+    // The host certainly skips this iteration.
     if (doubts === undefined) continue;
-    const variables = outer.overlay(overlay);
+    const variables = variablesBefore.overlay(overlay);
     for (const assignment of entries.map((entry) => assign(step, variables, entry)))
       facts.set(
         assignment.name,
-        replace(facts.get(assignment.name), inOrderOf(iteration, assignment), doubts),
+        reassign(facts.get(assignment.name), withOrderNotes(iteration, assignment), doubts),
       );
   }
   return Array.from(facts.values(), (fact) => ({
@@ -137,7 +143,7 @@ function assignAll(
  * If the order of the items differs between runs, so may the value that a loop builds from them. This passes on the notes
  * that say so.
  */
-function inOrderOf({ orderNotes = [] }: Iteration, assignment: Assignment): Assignment {
+function withOrderNotes({ orderNotes = [] }: Iteration, assignment: Assignment): Assignment {
   const node =
     orderNotes.length > 0 && !isTemplated(assignment.entry.key)
       ? nodeOf(assignment.value)
@@ -152,7 +158,7 @@ function inOrderOf({ orderNotes = [] }: Iteration, assignment: Assignment): Assi
  * The fact after one more iteration. If the earlier assignment has all the doubts of the new one, the new one runs
  * whenever the earlier has, and replaces it. Otherwise the variable may have either value.
  */
-function replace(earlier: Fact | undefined, next: Assignment, doubts: readonly Condition[]): Fact {
+function reassign(earlier: Fact | undefined, next: Assignment, doubts: readonly Condition[]): Fact {
   const fact = { ...next, doubts: isTemplated(next.name) ? withDoubt(doubts) : doubts };
   // `ownDoubt` is never shared: it is the same object in all iterations, but `when` may decide differently for each item.
   const isDoubtOfEarlier = (doubt: Condition): boolean =>
@@ -165,10 +171,11 @@ function replace(earlier: Fact | undefined, next: Assignment, doubts: readonly C
 /** Evaluates the name and the value of one argument. */
 export function assign(step: TaskStep, variables: Variables, entry: Entry): Assignment {
   const { text: name, reach } = resolveOne(variables, entry.key, entry);
+  // The name has a template that cannot be evaluated, so the value is not evaluated either.
   if (reach !== 'known') return { entry, name, value: unknownValue('input', entry) };
   const value = hideUnlogged(step, variables.compute(entry.value));
   const node = nodeOf(value);
-  // Up to 2.18, Ansible turns these words into booleans.
+  // Up to 2.18, Ansible turns these words into booleans. Unless a newer version is installed, both are possible.
   const word = /^(?:(true|yes)|false|no)$/i.exec(textOf(node) ?? '');
   const { controller } = step.run.interpreter;
   const isNewCore = controller !== undefined && controller.oldCore === undefined;
@@ -206,11 +213,11 @@ export function toLayer(step: TaskStep, kind: Kind, { entry, name, value }: Assi
   // again, and show the parts of it that are known.
   const hasRecipe =
     node === undefined && kind === 'set_fact' && !isTemplated(name) && isRepeatable(step);
-  // The cache key has all that may differ between two layers of one `entry`. A value that is just as written needs no
-  // key. A recipe holds its step, so it adds the number of that step.
   const inputsKey = keyOfOrigin(value.kind === 'unknown' ? value.parts : node);
   const isUnlogged = hasFlag(step, 'no_log');
+  // A value that is just as written is identified by `entry` already.
   const valueKey = node === entry.value ? '' : keyOf(value) + inputsKey;
+  // The cache key has all that may differ between two layers of one `entry`. That includes the step of a recipe.
   const key = `${name} ${isUnlogged} ${hasRecipe && sharing.numberOf(step)}\n${valueKey}`;
   const result = hasRecipe ? withRecipe(value, { kind: 'fact', step, node: entry.value }) : value;
   return keep(entry, key, () => buildLayer(step, kind, { entry, name, value: result }, isUnlogged));
@@ -239,7 +246,8 @@ function buildLayer(
 
 /**
  * Whether the renderer of files can get the value by evaluating the argument again, once and for the host that reads it.
- * The renderer works only with an interpreter that has `takesVisible`, so the other interpreters need no recipes.
+ * Recipes are needed only with `takesVisible`, the mode of the interpreter in which tasks and files on hosts are
+ * listed.
  */
 function isRepeatable(step: TaskStep): boolean {
   return (
