@@ -1,6 +1,8 @@
 /**
- * Decides which definitions of a typed inventory can apply to a host that comes from a host source, such as a row of a
- * table. The rows change over time, so a tag, service or `vars` map counts as used if any future row could get it.
+ * Says which tags, services and `vars` maps of a typed inventory can apply to a host from a *host source*: data outside
+ * the inventory, such as a table with one row for each host. The rows change over time, so the rules for unused
+ * definitions must accept all that a future row could get. If a column can select the tag `db`, for example, then `db`,
+ * the tags that it includes, and their services and `vars` count as used, even if no row has `db` today.
  */
 import { oncePerObject } from '../base/data/memo.js';
 import type { Resolution } from '../inventory/pipeline.js';
@@ -18,32 +20,35 @@ export function isReachedByData(linted: Linted, definition: Span): boolean {
   return reachTestOf(linted)(definition);
 }
 
+/** All tags, services and `vars` maps of one inventory that a host from a source can get. */
 function listReached({ loaded: { hostSources, workspace, inventory } }: Resolution): Span[] {
   if (hostSources === undefined) return [];
   // The entries of `hosts` that take their hosts from a source, with `each` or `amends`.
-  const entries = workspace.files
+  const sourceEntries = workspace.files
     .flatMap((file) => [...file.hosts, ...file.amendments])
     .filter(({ entry }) => entry !== undefined);
   const directTags = [
+    // The tags that the data can select.
     ...hostSources.selectableTags.map(({ name }) => name),
-    // A source may bring back a listed host that it lacks today, or bring one that a pattern matches.
+    // The tags that choose their hosts by name or by pattern, since a source may bring such a host later.
     ...[...inventory.tags.values()].flatMap(({ name, hosts, patterns }) =>
       hosts?.names.length || patterns ? name : [],
     ),
-    ...[...entries, ...workspace.files.flatMap((file) => file.hostDefaults ?? [])].flatMap(
+    // The tags that those entries, or `host_defaults`, give their hosts.
+    ...[...sourceEntries, ...workspace.files.flatMap((file) => file.hostDefaults ?? [])].flatMap(
       ({ tags }) => tags.names,
     ),
   ];
-  const names = reachableFrom(directTags, (name) =>
+  const tagNames = reachableFrom(directTags, (name) =>
     inventory.tags.get(name)?.includes.map((included) => included.name),
   );
-  const tags = [...names].flatMap((name) => inventory.tags.get(name) ?? []);
+  const tags = [...tagNames].flatMap((name) => inventory.tags.get(name) ?? []);
   return [
     ...tags,
     ...tags.flatMap(({ services }) =>
       services.flatMap(({ name }) => inventory.services.get(name) ?? []),
     ),
-    ...[...tags.flatMap(listTagEntries), ...entries].flatMap(({ vars }) => vars ?? []),
+    ...[...tags.flatMap(listTagEntries), ...sourceEntries].flatMap(({ vars }) => vars ?? []),
     ...inventory.vars,
   ];
 }

@@ -1,11 +1,14 @@
 /**
- * Classifies the values that are written in a typed inventory: needed by some host, merely repeating a lower layer, or
- * overridden everywhere. For each variable, it collects the *sequence* of values that a host merges, from the inventory's
- * `vars` through its tags to its own, and passes that to `needed-values.ts`. Hosts with equal sequences are checked
- * once. Values that are not known yet count as needed.
+ * Classifies the values that are written in a typed inventory: needed by some host, merely repeating a lower value, or
+ * overridden everywhere.
  *
- * A tag can be *amended*: a second definition adds to its `vars`. A *transport* says how Ansible connects to a host, and
- * overrides variables such as `ansible_user`.
+ *     vars: {port: 80}                              # overridden, if every host has the tag `web`
+ *     tags: {web: {vars: {port: 8080}}}             # needed
+ *     hosts: [{name: web1, tags: [web], vars: {port: 8080}}]    # repeats the value of the tag
+ *
+ * For each variable, this file collects the *sequence* of values that a host merges, from the inventory's `vars`
+ * through its tags to its own. `needed-values.ts` judges each sequence. Hosts with equal sequences are checked once.
+ * Values that are not known yet count as needed.
  */
 import type { Inventory, HostDefinition, Tag } from '../inventory/model/inventory.js';
 import { isWrittenBy } from '../inventory/model/host-owner.js';
@@ -37,7 +40,7 @@ export interface ValueUse extends Marks {
   readonly reached: Set<MapNode>;
 }
 
-/** The entries of one variable at one order. There are several if tags of the same order set it. */
+/** One place in a sequence: the entries of a variable at one precedence. Tags with the same `order` give several. */
 export type Rank = readonly Entry[];
 
 /** Traces every value. Yields so that the caller can pause. */
@@ -53,6 +56,7 @@ export function* traceValues({
     overriddenBy: new Map(),
     reached: new Set(),
   };
+  // Judges one sequence on one host, and records the result in `marks`.
   const markValues = valueMarker(marks);
   const markAsNeeded = (entries: readonly Entry[]): void => {
     for (const entry of entries) marks.wins.add(entry);
@@ -67,7 +71,7 @@ export function* traceValues({
     for (const { vars } of layers) marks.reached.add(vars);
     const sequences = sequencesOf(layers, layerIds);
     for (const { merged } of sequences.values()) markAsNeeded(merged.flatMap(withInnerEntries));
-    // First come the sequences without a value of the host itself, and then those that end with the `vars` of a host.
+    // First come the sequences without a value of the host itself.
     for (const [name, { ranks, key }] of sequences) {
       if (seenSequences.has(key)) continue;
       // A host that gets the value from its tags as it is.
@@ -80,6 +84,7 @@ export function* traceValues({
         markValues(ranks, receiver.host.name);
       }
     }
+    // Then come the sequences that end with the `vars` of a host.
     for (const [{ vars }, definedHosts] of byDefinition(members)) {
       if (vars === undefined) continue;
       marks.reached.add(vars);
@@ -108,6 +113,7 @@ export function* sequencesNamed(
   for (const [tags, members] of groupedBy(hosts, (host) => host.tags)) {
     const sequences = sequencesOf(listSharedLayers(inventory, tags), layerIds, names);
     for (const [name, { ranks, key }] of sequences) {
+      // If every host sets the variable itself, the sequence occurs only with a host's value at its end (see below).
       if (
         seenSequences.has(key) ||
         members.every(({ host }) => setsVariable(host.definition, name))
@@ -132,7 +138,10 @@ function byDefinition(
   return groupedBy(members, ({ host: { definition } }) => definition.vars && definition);
 }
 
-/** The entries of a tag that an amendment sets too. They are needed by any inventory that lacks this amendment. */
+/**
+ * The entries of a tag that an *amendment* sets too, which is a second definition of the tag with `amends: true`. These
+ * entries are needed by any inventory that lacks the amendment.
+ */
 function listAmendedDefaults(tag: Tag): readonly Entry[] {
   const original = tag.amended?.original.vars;
   if (original === undefined) return [];
@@ -151,8 +160,8 @@ interface Sequence {
 }
 
 /**
- * Collects the values that the layers set for each variable, lowest first, or for the names in `only`. `layerIds`
- * numbers the layers for `key`.
+ * Gives the sequence of each variable that the layers (maps of variables) set, or only of the names in `only`.
+ * `layerIds` numbers the layers for `key`.
  */
 function sequencesOf(
   layers: readonly Layer[],
@@ -160,10 +169,11 @@ function sequencesOf(
   only?: ReadonlySet<string>,
 ): ReadonlyMap<string, Sequence> {
   const sequences = new Map<string, Sequence>();
-  for (const [name, orders] of groupWriters(layers)) {
+  // A *writer* is an entry that sets the variable, with its layer. They come grouped by precedence, lowest first.
+  for (const [name, writersByOrder] of groupWriters(layers)) {
     if (only?.has(name) === false) continue;
-    const ranked = orders.flatMap(rankAmended);
-    const written = orders.flat();
+    const ranked = writersByOrder.flatMap(rankAmended);
+    const allWriters = writersByOrder.flat();
     // An entry has `parts` if it was merged from those of a tag and its amendments.
     const mergedTags = new Set(
       ranked.flat().flatMap(({ layer, parts }) => (parts ? [layer.name] : [])),
@@ -171,10 +181,10 @@ function sequencesOf(
     sequences.set(name, {
       ranks: ranked.map((writers) => writers.map(({ entry }) => entry)),
       key: [
-        ...written.map(({ layer }) => memo(layerIds, layer.vars, () => layerIds.size)),
+        ...allWriters.map(({ layer }) => memo(layerIds, layer.vars, () => layerIds.size)),
         name,
       ].join(' '),
-      merged: written.flatMap(({ layer, entry }) => (mergedTags.has(layer.name) ? entry : [])),
+      merged: allWriters.flatMap(({ layer, entry }) => (mergedTags.has(layer.name) ? entry : [])),
     });
   }
   return sequences;
@@ -185,8 +195,10 @@ function setsVariable({ vars }: HostDefinition | Tag, name: string): boolean {
 }
 
 /**
- * Returns a test for whether the written values of a variable are of no use to a host. That is so if its transport
- * overrides them on purpose, or if an expression overrides them and no expression reads them.
+ * Returns a test for whether the written values of a variable are of no use to a host. There are two cases:
+ * - The host's `transport`, which says how Ansible connects and sets variables such as `ansible_user`, overrides them
+ *   on purpose.
+ * - An expression overrides them, and no expression reads them.
  */
 function overrideTester(inventory: Inventory): (host: ResolvedHost, name: string) => boolean {
   const isRead = createReadTest(inventory);
@@ -229,8 +241,9 @@ function findReadVariables(inventory: Inventory): ReadonlySet<string> {
 }
 
 /**
- * Whether a host's transport overrides a variable on purpose. It is a mistake if a transport that the host only inherits
- * overrides a tag, or if a jump replaces `ansible_ssh_common_args`. `validate` reports those, and removing the value is no fix.
+ * Whether a host's transport overrides a variable on purpose. Two cases are mistakes instead: a transport that the host
+ * only inherits overrides a tag, or a jump host replaces `ansible_ssh_common_args`. `validate` reports these, and
+ * removing the value is no fix.
  */
 function isMeantToLose({ host: { definition }, tags }: ResolvedHost, name: string): boolean {
   const span = definition.transport && transportNames(definition.transport).get(name);

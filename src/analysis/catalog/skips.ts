@@ -1,6 +1,10 @@
 /**
  * Finds out why a host does not run a task that it gets to: its tags, a false `when`, a role that has run already, or
  * `run_once` on another host.
+ *
+ *     - {command: dump, when: backup}    # skipped because of its `when`; the value of `backup` is shown with it
+ *
+ * A `Step` is a task, or the start of a role or file, at one place in the run of a play. Its `time` is its position.
  */
 import { itemAt } from '../../base/data/arrays.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -25,23 +29,25 @@ import { type TaskJob, nameStep } from './job.js';
 import type { Argument } from '../host-files/model.js';
 
 /**
- * Why a host skips a task that the interpreter of plays has found to be skipped. For a false `when`, this gives only the
+ * Why a host skips a task. The caller must already know that it does. For a false `when`, this gives only the
  * condition, from which the caller makes the reason.
  */
 export function findSkip(step: TaskStep, host: string): SkipReason | { readonly condition: Node } {
   const { flags } = step.run.interpreter;
   if (flags && isSelected(step) === 'no')
     return { kind: findRefusal(flags, listTags(step)) ?? '--tags' };
+  // A `meta` task such as `end_host` may have ended the play for the host.
   if (step.hasEnded?.(host) === 'yes') return { kind: 'ended' };
   return { condition: findFalseWhen(step, host) ?? itemAt(listWhens(step), 0) };
 }
 
+/** The first `when` of a task, own or inherited, that is false whatever the item of its loop is. */
 function findFalseWhen(step: TaskStep, host: string): Node | undefined {
   const variables = variablesAt({ step, host }).overlay(withAnyItem(step));
   return listWhens(step).find((node) => variables.decide(node) === 'no');
 }
 
-/** The last step on the way to a task that the host gets to, if that step is a task or an include. */
+/** Of a task and the includes, roles and files around it, the innermost that the host gets to, if that is a task. */
 export function findLastReached(step: Step, host: string): TaskStep | undefined {
   const last = listChain(step).findLast((outer) => mayReach(outer, host));
   return last?.task && (last as TaskStep);
@@ -54,7 +60,10 @@ export function findFalseCondition(step: Step, host: string): string | undefined
   return condition && fromWhen(condition, step).written;
 }
 
-/** Returns a function that takes the steps in order, and gives the roles before each that the host skips because it has run them. */
+/**
+ * Lists the roles that a host skips because it has run them already. Call the returned function with each step in
+ * order: it gives the skipped roles that lie between the previous step and this one.
+ */
 export function openSkippedRoles(
   run: PlayRun,
   host: string,
@@ -86,6 +95,7 @@ export function readNamedValues(
   written: string,
 ): ReadonlyMap<string, Argument | undefined> {
   if (hasFlag(job.step, 'no_log') && job.access.reveals !== true) return new Map();
+  // Functions such as `range` are left out, and so are `hostvars`, `groups` and `vars` as a whole.
   const reads = readsOfTemplate(isTemplated(written) ? written : `{{ ${written} }}`).filter(
     ({ name, keys }) =>
       !globalNames.has(name) && (keys.length > 0 || !/^(?:hostvars|groups|vars)$/.test(name)),
@@ -110,17 +120,21 @@ export function readNamedValues(
 
 /** Whether the host is the one that runs a task with `run_once`. With `serial`, each batch has one. */
 export function isFirstHost(step: TaskStep, host: string): Verdict {
-  return askTest(step, host, createFirstTest);
+  return askTest(step, host, createFirstHostTest);
 }
 
-/** Why a host that is not the first skips a task with `run_once`. Ansible judges its conditions only for the first. */
+/**
+ * Why a host that is not the first skips a task with `run_once`: an `other host` runs it, or the `first host` skips it.
+ * Ansible judges the conditions of such a task only for the first host.
+ */
 export function explainOtherHost(step: TaskStep, host: string): SkipReason {
   return { kind: askTest(step, host, createFirstSkipsTest) ? 'first host' : 'other host' };
 }
 
 /**
- * Creates a test once for a step, and asks it about one host. Hosts share their results as long as they give the same
- * answers. Creating the test may look at all hosts, so that is kept `apart` from the questions about this one.
+ * Gives `create(step)(host)`, and caches the test for the step (`keep`). Hosts share a computed result as long as they
+ * give the same answers to its questions, and `sharing.ask` records the test as such a question. Creating the test may
+ * look at all hosts, which `sharing.apart` keeps out of that record.
  */
 function askTest<T>(
   step: TaskStep,
@@ -136,6 +150,7 @@ function askTest<T>(
 
 /** Returns a function that says whether the first host of a host's batch skips the task. */
 function createFirstSkipsTest(step: TaskStep): (host: string) => boolean {
+  // `findTaskDoubts` is undefined if the host certainly skips the task.
   const skips = (host: string): boolean => findTaskDoubts(step, host) === undefined;
   // The batch size of `serial` is undefined if it is not known, and Infinity if all hosts form one batch.
   const size = findBatchSize(step);
@@ -155,17 +170,19 @@ function createFirstSkipsTest(step: TaskStep): (host: string) => boolean {
 }
 
 /** Returns a function that says whether a host is the first of its batch to get to a task. */
-function createFirstTest(step: TaskStep): (host: string) => Verdict {
+function createFirstHostTest(step: TaskStep): (host: string) => Verdict {
   const { run } = step;
   // A batch size that is not known becomes 0, which leads to the last case below.
   const size = findBatchSize(step) ?? 0;
   const inOrder = run.listInOrder();
+  // Whether the order of all hosts is known, and each certainly gets into the play and the includes around the task.
   const allArrive = (): boolean =>
     inOrder.length === run.listHosts().size &&
     step.hasEnded === undefined &&
     inOrder.every((host) => toVerdict(findEntryDoubts(step, host)) === 'yes');
   if (size === 1) return () => 'yes';
-  // If the hosts are made up, any group may really be empty. So even the host of `db` may be the first of `hosts: web:db`.
+  // `world` is set if made-up hosts stand in for an inventory that was not read. Any group may then really be empty, so
+  // even the host of `db` may be the first of `hosts: web:db`.
   if (run.interpreter.hosts.world) return () => 'may';
   if (size > 1 && allArrive()) {
     // In some versions of Ansible, `meta: flush_handlers` lets other hosts get ahead, and run the task too.

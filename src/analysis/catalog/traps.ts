@@ -1,7 +1,14 @@
 /**
  * Finds the *traps* of one command line: the ways in which its `--tags`, `--skip-tags` or `--limit` are likely to do
- * something unintended on a host. With `--tags deploy`, for example, a task may read a variable that a skipped task
- * registers. These are no rules of `lint`, since for all possible flags they would be too noisy.
+ * something unintended on a host. With `--tags deploy`, for example:
+ *
+ *     - {command: id, register: probe}                # is skipped
+ *     - {debug: {msg: "{{ probe }}"}, tags: deploy}   # runs, and needs `probe`
+ *
+ * These are no rules of `lint`, since for all possible flags they would be too noisy.
+ *
+ * A `Step` is a task at one place in the run of a playbook, and its `time` is its position there. An `Entry` says what
+ * the host does at a step: it makes a `Call` of a module, it skips the task, or that is unknown.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject } from '../../base/data/memo.js';
@@ -61,6 +68,7 @@ export type Trap =
   /** `--skip-tags always` may keep the notified handlers from running. */
   | { readonly kind: 'suppressed handlers' };
 
+/** `plays` has the entries of the host in each play. The flags come from the `catalog`. */
 export function listTraps(
   catalog: Catalog,
   host: string,
@@ -68,28 +76,30 @@ export function listTraps(
 ): readonly Trap[] {
   const { flags } = catalog.interpreter;
   if (flags === undefined) return [];
-  const hasTags = flags.skipTags.length > 0 || flags.tags.join() !== 'all';
-  const steps = hasTags
+  const filtersByTags = flags.skipTags.length > 0 || flags.tags.join() !== 'all';
+  const steps = filtersByTags
     ? listRuns(catalog, host)
         .flatMap((run) => listSteps(run.steps))
         .filter(({ task, isHandler }) => task && !isHandler)
     : [];
   const entries = plays.flatMap((play) => play.entries);
   const calls = entries.filter(isCall);
-  const hasHandlers = flags.skipTags.includes('always') && calls.some(({ step }) => step.isHandler);
+  const maySuppressHandlers =
+    flags.skipTags.includes('always') && calls.some(({ step }) => step.isHandler);
   return [
-    ...findUnmatched(flags, steps),
+    ...findUnmatchedTags(flags, steps),
     ...findIncludes(flags, steps, host),
-    ...(hasTags
+    ...(filtersByTags
       ? [...findSkippedSetters(flags, steps, entries), ...findSkippedGathering(plays)]
       : []),
     ...calls.flatMap((call) => findNever(flags, call)),
     ...calls.flatMap((call) => findOutsideLimit(catalog, call)),
-    ...(hasHandlers ? [{ kind: 'suppressed handlers' } as const] : []),
+    ...(maySuppressHandlers ? [{ kind: 'suppressed handlers' } as const] : []),
   ];
 }
 
-function findUnmatched(
+/** Finds the tags in the flags that no task has, apart from Ansible's special tags. */
+function findUnmatchedTags(
   { tags: only, skipTags }: RunFlags,
   steps: readonly Step[],
 ): readonly Trap[] {
@@ -102,7 +112,8 @@ function findUnmatched(
 
 /**
  * Finds the includes whose tags disagree with those of their tasks. The tasks of an include do not inherit its tags, so
- * `--tags` may select it and none of them. Nor do they run if it selects them and not the include.
+ * `--tags` may select the include and none of its tasks. It may also select tasks but not their include, so that they
+ * do not run.
  */
 function findIncludes(flags: RunFlags, steps: readonly Step[], host: string): readonly Trap[] {
   const isDynamic = ({ task }: Step): boolean =>
@@ -116,6 +127,7 @@ function findIncludes(flags: RunFlags, steps: readonly Step[], host: string): re
       if (!mayReach(include, host)) return [];
       if (isAskedFor(include) && inner.every((step) => isSelected(step) === 'no'))
         return { kind: 'empty include', span: include.node };
+      // `findRefusal` gives the flag that leaves out a task with these tags.
       const isLeftOut =
         isSelected(include) === 'no' && findRefusal(flags, listTags(include)) === '--tags';
       return isLeftOut && inner.some(isAskedFor)
@@ -125,6 +137,7 @@ function findIncludes(flags: RunFlags, steps: readonly Step[], host: string): re
   );
 }
 
+/** All that the arguments, conditions and files of a call have read. A name without a value has the kind `unset`. */
 const inputsOfCall = oncePerObject(({ args, conditions, files }: Call): readonly Input[] =>
   listInputs([
     [...args.values()].flatMap(listLeaves).map(inputsOf),
@@ -141,13 +154,15 @@ function listNamesRead(entry: Exclude<Entry, { kind: 'unknown' }>): readonly str
     ...stringsIn(listWhens(entry.step)).map((code) => `{{ ${code} }}`),
     ...stringsIn(loop ? [loop.value] : []),
   ];
-  const names = templates.flatMap(readsOfTemplate).map(({ name }) => name);
-  if (entry.kind === 'skipped') return /^(?:when|empty loop)$/.test(entry.reason.kind) ? names : [];
-  const written = task ? stringsIn([node]).flatMap(readsOfTemplate) : [];
+  const inWhenAndLoop = templates.flatMap(readsOfTemplate).map(({ name }) => name);
+  // A skipped task has read only its `when` and its loop, and these only if they are why it is skipped.
+  if (entry.kind === 'skipped')
+    return /^(?:when|empty loop)$/.test(entry.reason.kind) ? inWhenAndLoop : [];
+  const inWholeTask = task ? stringsIn([node]).flatMap(readsOfTemplate) : [];
   return [
-    ...names,
+    ...inWhenAndLoop,
     // An input such as `db.port` counts as its variable.
-    ...[...written, ...inputsOfCall(entry)].map(({ name }) => name.replace(/\W[^]*/, '')),
+    ...[...inWholeTask, ...inputsOfCall(entry)].map(({ name }) => name.replace(/\W[^]*/, '')),
   ];
 }
 
@@ -164,28 +179,14 @@ function findSkippedSetters(
   const reported = new Set<string>();
   return entries.flatMap((reader) => {
     if (reader.kind === 'unknown') return [];
-    const { time, run } = reader.step;
     return [...new Set(listNamesRead(reader))].flatMap((name): Trap | [] => {
-      // The `include_vars` tasks that may load a readable file with the name, on any host. Each stack is a set of files.
-      const loads = run.state.loaded
-        .find([name])
-        .filter(({ guesses }) =>
-          guesses(noHost).some((stack) => stack([name]).some(({ isUnread }) => !isUnread)),
-        );
-      // The `set_fact` tasks that have the name as an argument.
-      const facts = run.state.facts
-        .find([name])
-        .filter(({ step }) => nodeAt(step.task?.args, name));
-      const results = (registers.get(name) ?? []).map(({ step }) => step);
-      // The last of all these before the reader. Steps with the same `state` belong to one run of a playbook.
-      const setter = [...results, ...[...facts, ...loads].map(({ step }) => step)]
-        .filter((step) => step.run.state === run.state && step.time < time)
-        .sort((left, right) => left.time - right.time)
-        .at(-1);
+      const registering = (registers.get(name) ?? []).map(({ step }) => step);
+      const setter = findLastSetter(reader.step, name, registering);
+      // The tags may leave out the setter itself, or an include around it.
       const skipped = setter && listChain(setter).find((step) => isSelected(step) === 'no');
       if (name === '' || setter === undefined || skipped === undefined || !addIfNew(reported, name))
         return [];
-      const how = results.includes(setter) ? 'registers' : 'sets';
+      const how = registering.includes(setter) ? 'registers' : 'sets';
       return {
         kind: 'skipped setter',
         reader,
@@ -198,6 +199,28 @@ function findSkippedSetters(
   });
 }
 
+/** The last task before a step that sets a variable: a `set_fact`, an `include_vars`, or one of `registering`. */
+function findLastSetter(
+  { time, run }: Step,
+  name: string,
+  registering: readonly Step[],
+): Step | undefined {
+  // The `include_vars` tasks that may load a readable file with the name. `guesses` gives all that such a task may
+  // load, judged from its text.
+  const loads = run.state.loaded
+    .find([name])
+    .filter(({ guesses }) =>
+      guesses(noHost).some((readFiles) => readFiles([name]).some(({ isUnread }) => !isUnread)),
+    );
+  // The `set_fact` tasks that have the name as an argument.
+  const facts = run.state.facts.find([name]).filter(({ step }) => nodeAt(step.task?.args, name));
+  // Steps with the same `state` belong to one run of a playbook.
+  return [...registering, ...[...facts, ...loads].map(({ step }) => step)]
+    .filter((step) => step.run.state === run.state && step.time < time)
+    .sort((left, right) => left.time - right.time)
+    .at(-1);
+}
+
 /**
  * For each run of a playbook, names the first task that reads a fact after the tags have skipped gathering, and before
  * anything has gathered.
@@ -207,9 +230,10 @@ function findSkippedGathering(plays: readonly PlayEntries[]): readonly Trap[] {
     (ofRun): Trap | [] => {
       let skipped: { readonly flag: string; readonly span: Span } | undefined;
       for (const { start, span, entries } of ofRun) {
-        const flag = start ? findGathering(start) : 'off';
-        if (flag === 'gathers') return [];
-        if (flag !== 'off') skipped ??= { flag, span };
+        // `gathers`, `off` if the play does not ask for facts, or else the flag that skips its gathering.
+        const gathering = start ? findGathering(start) : 'off';
+        if (gathering === 'gathers') return [];
+        if (gathering !== 'off') skipped ??= { flag: gathering, span };
         for (const reader of entries.filter(isCall)) {
           if (/^(?:setup|gather_facts)$/.test(reader.module)) return [];
           if (skipped === undefined) continue;
@@ -225,23 +249,27 @@ function findSkippedGathering(plays: readonly PlayEntries[]): readonly Trap[] {
 }
 
 /**
- * A task with `never` still runs if another of its tags is selected. A tag that is written beside `never`, or below it,
- * is meant to do that. One from further out is a trap.
+ * A task with `never` still runs if another of its tags is selected. That is intended for a tag that is written beside
+ * `never`, or further inside. It is a trap for a tag from further out, such as that of the role around the task.
  */
 function findNever(flags: RunFlags, reader: Call): readonly Trap[] {
   const { step, tags } = reader;
   if (!tags.includes('never') || step.isHandler || step.task === undefined) return [];
-  const lists = [...step.scope.keywords, step.node].map((owner) => readTags(step, owner));
+  const tagsOutermostFirst = [...step.scope.keywords, step.node].map((owner) =>
+    readTags(step, owner),
+  );
   const selects = (tag: string): boolean => tag === 'always' || flags.tags.includes(tag);
-  const isMeant = lists
-    .slice(lists.findLastIndex((list) => list.includes('never')))
+  const isMeant = tagsOutermostFirst
+    .slice(tagsOutermostFirst.findLastIndex((list) => list.includes('never')))
     .flat()
     .some(selects);
   const tag = tags.find(selects);
   return isMeant || tag === undefined ? [] : [{ kind: 'never', reader, tag }];
 }
 
-/** Finds a read of a fact or result in the `hostvars` of a host that `--limit` leaves out, so that nothing has set it. */
+/**
+ * Finds a read of a fact or result in the `hostvars` of a host that `--limit` leaves out, so that nothing has set it.
+ */
 function findOutsideLimit(catalog: Catalog, reader: Call): readonly Trap[] {
   const limit = catalog.interpreter.flags?.limit;
   if (limit === undefined) return [];
@@ -249,20 +277,20 @@ function findOutsideLimit(catalog: Catalog, reader: Call): readonly Trap[] {
   const isSetOnlyByRun = (name: string): boolean =>
     isFact(name) || run.state.facts.find([name]).length > 0;
   /** Whether an earlier task may have given the host facts through `delegate_facts`. */
-  const mayBeGiven = (host: string): boolean => {
+  const mayHaveDelegatedFacts = (host: string): boolean => {
     const byTarget = indexDelegatedFacts(catalog);
     return [host, anyHost].some((target) =>
       byTarget.get(target)?.some(({ step }) => step.run.state === run.state && step.time < time),
     );
   };
-  // The text of an unset input is the host in whose `hostvars` it was missed.
+  // The `text` of an unset input is the host in whose `hostvars` the name was missed.
   const missed = inputsOfCall(reader).find(
-    ({ kind, name, text }) =>
+    ({ kind, name, text: host }) =>
       kind === 'unset' &&
-      text !== '' &&
-      !limit.hosts.has(text) &&
+      host !== '' &&
+      !limit.hosts.has(host) &&
       isSetOnlyByRun(name) &&
-      !mayBeGiven(text),
+      !mayHaveDelegatedFacts(host),
   );
   return missed ? [{ kind: 'outside limit', reader, name: missed.name, host: missed.text }] : [];
 }

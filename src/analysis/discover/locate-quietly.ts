@@ -1,4 +1,7 @@
-/** Finds the typed inventory of an operand, for a caller that does not print why there is none. */
+/**
+ * Finds the typed inventory that an argument of the command line names, such as the `inventory.yaml` in the folder
+ * `prod/`. It is for a caller that prints no error if there is none, or that words the error itself.
+ */
 import { fail, ok } from '../../base/data/result.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
@@ -6,7 +9,10 @@ import { nowhere } from '../../base/source/source.js';
 import type { Operands } from './expand-operands.js';
 import { findInventory, type NotFound } from '../../ansible/environments/find-inventory.js';
 
-/** The error that it returns is only a placeholder. `onFailure` gets the real cause. */
+/**
+ * Returns a function from an argument to the path of its inventory. If there is none, the error of that function is
+ * only a placeholder, and `onFailure` gets the real cause.
+ */
 export function locateQuietly(
   system: System,
   onFailure?: (notFound: NotFound) => void,

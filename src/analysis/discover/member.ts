@@ -1,6 +1,10 @@
 /**
- * A `Member` is one of the inventories that a command works on when it covers several, as with `--recursive`. It is either
- * one typed inventory, or an environment (a list of sources that Ansible merges) that has only sources in Ansible's formats.
+ * A `Member` is one of the inventories that a command works on when it covers several, as with `--recursive`:
+ *
+ *     prod/inventory.yaml    # a typed inventory, which is this program's own format
+ *     staging/hosts.ini      # an *ordinary* member, which has only sources in Ansible's formats
+ *
+ * Each member has an *environment*: the list of sources that Ansible merges into one inventory.
  */
 import { describeEnvironment, type Environment } from '../../ansible/environments/environment.js';
 import { displayName, type Viewpoint } from '../../base/source/display-name.js';
@@ -13,18 +17,21 @@ export interface Member {
   readonly path: string | undefined;
   readonly environment: Environment;
   /**
-   * True if the search that found this environment found a typed inventory too. A command may then skip this one if it
-   * needs Ansible, a password or `--run-sources`.
+   * True if the search that found this member found a typed inventory too. A command may then skip the member if
+   * reading it needs Ansible, a password or `--run-sources`.
    */
   readonly isBesideTyped: boolean;
   /**
-   * True if a search has found it beside other inventories, and it has only scripts and plugins. It makes `lint` fail only
-   * if one of its variables files is broken.
+   * True if a search has found the member beside other inventories, and it has only scripts and plugins. It makes
+   * `lint` fail only if one of its variables files is broken.
    */
   readonly isOptional?: boolean;
   /** True if the command line or the settings in use name it. It is never skipped. */
   readonly isRequired?: boolean;
-  /** True if the command covers it in addition to the default environment, without being asked. None of its sources may run. */
+  /**
+   * True if the command covers the member in addition to the default environment, without being asked. None of its
+   * scripts or plugins may run.
+   */
   readonly isUnasked?: boolean;
   /** True if it is only a subfolder of the inventory folder that `ansible.cfg` names. */
   readonly isPart?: true;
@@ -36,15 +43,17 @@ export function isNamed({ isRequired, environment }: Member): boolean {
 }
 
 /**
- * Sets `isUnasked` unless the member is the default environment, which has the sources `ofDefault`. `--run-sources` is
- * meant only for that one, even if the command covers the whole project. A member with a `borrower`, a nested project
- * that uses its sources with other settings, is never the default.
+ * Sets `isUnasked` unless the member is the default environment, which has `defaultSources`. The flag `--run-sources`
+ * is meant only for the default environment, even if the command covers the whole project.
  */
-export function markUnasked(member: Member, ofDefault: readonly string[]): Member {
+export function markUnasked(member: Member, defaultSources: readonly string[]): Member {
   const { sources, origin, borrower } = member.environment;
+  // A member that an `ansible.cfg` names (`configured`) is the default only if those are the settings in use, which
+  // `isRequired` says.
   const isWithinDefault =
     origin !== 'configured' &&
-    sources.every((source) => ofDefault.some((outer) => isWithin(outer, source)));
+    sources.every((source) => defaultSources.some((outer) => isWithin(outer, source)));
+  // A `borrower` is a nested project that uses these sources with other settings, and so is never the default.
   const isDefault = borrower === undefined && (member.isRequired === true || isWithinDefault);
   return isDefault ? member : { ...member, isUnasked: true };
 }
@@ -63,6 +72,7 @@ export function environmentOf(typedInventory: string): Environment {
   return { sources: typed, typed, origin: 'named', config: undefined };
 }
 
+/** `from` is the place relative to which the output shows paths. */
 export function typedMember(from: Viewpoint, path: string, environment: Environment): Member {
   return { name: displayName(from, path), path, environment, isBesideTyped: false };
 }
@@ -79,9 +89,9 @@ export function ordinaryMember(
 /** The environment of a member without its other typed inventories, which are members themselves. */
 export function narrowEnvironment({ environment, path }: Member): Environment {
   if (path === undefined) return environment;
-  const others = environment.typed.filter((other) => other !== path);
+  const otherTyped = environment.typed.filter((other) => other !== path);
   const sources = environment.sources.filter(
-    (source) => !others.some((other) => isWithin(source, other)),
+    (source) => !otherTyped.some((other) => isWithin(source, other)),
   );
   return { ...environment, sources: sources.length > 0 ? sources : [path], typed: [path] };
 }

@@ -13,19 +13,24 @@ const maxLength = 70;
 /** Such as "in `port + 1` of `url`, ". Empty if the expression is not known. */
 export function nameCulprit(engine: Engine, { culprit, place }: FileFailure): string {
   if (culprit === undefined) return '';
+  // `text` is the whole template that has the failing expression, and `place` is the file that was being rendered.
   const { text, start, end } = culprit;
   const code = text.slice(start, end);
+  // `givenName` is a variable of this program's own, which would mean nothing to the user.
   if (code === givenName) return '';
+  // The variable whose value is that template: `url` in the example.
   const owner = engine.findOwner(text);
   const isInRenderedText = place?.text === text;
-  const isNamed =
+  const showsOwner =
     owner !== undefined && !isInRenderedText && isSpelledOut(engine, owner.name, place?.text);
   if (owner?.isSecret === true)
-    return isNamed ? `in the template of \`${owner.name}\`, ` : 'in the template of a secret, ';
-  return `in \`${showFailingCode(code)}\`${isNamed ? ` of \`${owner.name}\`` : ''}, `;
+    return showsOwner ? `in the template of \`${owner.name}\`, ` : 'in the template of a secret, ';
+  return `in \`${showFailingCode(code)}\`${showsOwner ? ` of \`${owner.name}\`` : ''}, `;
 }
 
-/** Whether a name is written in `code`, or in the template of a variable. Any other name may be computed from a secret. */
+/**
+ * Whether a name is written in `code`, or in the template of a variable. Any other name may be computed from a secret.
+ */
 export function isSpelledOut(engine: Engine, name: string, code?: string): boolean {
   return code?.includes(name) === true || engine.isWritten(name);
 }
@@ -36,6 +41,7 @@ const stringLiteral = /'(?:[^'\\]|\\.)*'?|"(?:[^"\\]|\\.)*"?/gs;
 export function showFailingCode(code: string): string {
   const words = code.replaceAll(stringLiteral, ' ').match(/[a-z_]\w*/gi) ?? [];
   const namesSecret = words.some(isSecretName) || hasSecretKey(code);
+  // `balance` adds the parentheses that the code lacks at its ends.
   const shown = balance(
     code.replaceAll(stringLiteral, (literal, offset: number) => {
       const before = code.slice(Math.max(0, offset - 30), offset);

@@ -1,7 +1,11 @@
 /**
- * Lists the files that one `template` or `copy` task writes for a host, each with its destination, attributes and
- * content. There are several if `src` is a folder, or if it has a part that only a run knows, as `{{ ansible_os_family
- * }}.conf.j2` does, and several files fit.
+ * Lists the files that one `template` or `copy` task writes on a host, each with its destination, attributes and
+ * content. There are several if `src` is a folder, or if only a run knows a part of `src` and several files fit:
+ *
+ *     template: {src: "{{ ansible_os_family }}.j2", dest: /etc/motd}    # from `Debian.j2`, or from `RedHat.j2`
+ *
+ * An evaluated argument is a list of *segments*: known texts, and *holes* for the parts that only a run knows. The
+ * *inputs* of a segment are the values and files that it depends on.
  */
 import { basename, isAbsolute, posix, relative } from 'node:path';
 import { relativePath } from '../../base/source/relative-path.js';
@@ -69,21 +73,25 @@ export interface WriteJob
   readonly isWanted?: FileFilter | undefined;
 }
 
+/** The files that the task writes. Empty if it has no `dest`, or takes its source from the host (`remote_src`). */
 export function listWrites(job: WriteJob): readonly FileWrite[] {
   const {
     step: { node, task },
     args,
     keywords,
-    loopFailure: message,
+    loopFailure,
   } = job;
-  const target = segmentsOf(keywords.get('delegate_to')) ?? [];
+  const delegate = segmentsOf(keywords.get('delegate_to')) ?? [];
   const dest = segmentsOf(args.get('dest'));
   const src = segmentsOf(args.get('src')) ?? [];
   if (dest === undefined || isOn(args.get('remote_src')) === 'yes') return [];
-  const isKept = args.has('force') && isOn(args.get('force')) !== 'yes';
+  // With `force: false`, the file is written only if it does not exist yet.
+  const mayKeepExisting = args.has('force') && isOn(args.get('force')) !== 'yes';
   const conditions = [
     ...job.conditions,
-    ...(isKept ? [{ kind: 'kept', written: 'it does not exist yet', inputs: [] } as const] : []),
+    ...(mayKeepExisting
+      ? [{ kind: 'kept', written: 'it does not exist yet', inputs: [] } as const]
+      : []),
   ];
   const attributes = definedEntries(
     (['mode', 'owner', 'group'] as const).map((key) => {
@@ -94,8 +102,12 @@ export function listWrites(job: WriteJob): readonly FileWrite[] {
   );
   /** Reads the content of a candidate. If the loop fails, so does each content. */
   const readWith = ({ source, read }: Candidate): Content => {
-    if (message !== undefined)
-      return { kind: 'fails', message, inputs: conditions.map(({ inputs }) => inputs) };
+    if (loopFailure !== undefined)
+      return {
+        kind: 'fails',
+        message: loopFailure,
+        inputs: conditions.map(({ inputs }) => inputs),
+      };
     if (task.action === 'template') setTemplateNames(job.locals, source, src, dest);
     return read();
   };
@@ -105,7 +117,7 @@ export function listWrites(job: WriteJob): readonly FileWrite[] {
   return wanted.map((candidate) => ({
     path: candidate.path,
     dest,
-    target: knownText(target) === '' ? undefined : nameOf(target),
+    target: knownText(delegate) === '' ? undefined : nameOf(delegate),
     span: node,
     name: stringAt(node, 'name'),
     source: candidate.source,
@@ -116,7 +128,8 @@ export function listWrites(job: WriteJob): readonly FileWrite[] {
     isPrivate: job.isPrivate,
     isUnlogged: isOn(keywords.get('no_log')) !== 'no',
     used: job.sources.used,
-    inputs: inputsOf([...dest, ...target].filter((part) => !('text' in part))),
+    // What the holes in `dest` and `delegate_to` depend on.
+    inputs: inputsOf([...dest, ...delegate].filter((part) => !('text' in part))),
   }));
 }
 
@@ -157,8 +170,8 @@ interface Candidate {
 const usualFolder = /(?:\/|\.d|\/s?bin|\/system|^\/(?:etc|tmp|root|opt))$/;
 
 /**
- * The files that the task may write: one for `content`, one unknown or missing file if no source is found, and otherwise
- * one for each source that fits `src`, or for each file in it if it is a folder.
+ * The files that the task may write: one for `content`, one unknown or missing file if no source is found, and
+ * otherwise one for each source that fits `src`, or for each file in it if it is a folder.
  */
 function listCandidates(
   job: WriteJob,
@@ -166,39 +179,43 @@ function listCandidates(
   src: readonly Segment[],
 ): readonly Candidate[] {
   const { step, sources, access } = job;
-  const path = posix.normalize(dest);
-  if (knownText(src) === '') return [{ path, read: () => readContent(job) }];
+  const destPath = posix.normalize(dest);
+  if (knownText(src) === '') return [{ path: destPath, read: () => readContent(job) }];
   const isTemplate = step.task.action === 'template';
   // The text of `src`, with a template in place of each hole and secret.
-  const name = nameOf(src, (written) => `{{ ${written.replaceAll(/\W/g, '_')} }}`);
-  const isKnown = name === knownText(src);
-  const inFolder = (source: string): string =>
-    usualFolder.test(path) ? posix.join(path, basename(source)) : path;
-  const located = isKnown ? locateSource(step, name) : guessSources(job, src, name);
-  const paths = located.filter(sources.mayRead);
-  if (paths.length === 0) {
+  const srcName = nameOf(src, (written) => `{{ ${written.replaceAll(/\W/g, '_')} }}`);
+  const isSrcKnown = srcName === knownText(src);
+  const destinationOf = (source: string): string =>
+    usualFolder.test(destPath) ? posix.join(destPath, basename(source)) : destPath;
+  const existingPaths = isSrcKnown ? locateSource(step, srcName) : guessSources(job, src, srcName);
+  const readablePaths = existingPaths.filter(sources.mayRead);
+  if (readablePaths.length === 0) {
     // A path that starts with `~` or `$`, or that leaves the repository, may exist where Ansible runs.
     const isAbsent =
-      isKnown &&
-      located.length === 0 &&
-      !/^[~$]/.test(name) &&
-      !leavesCheckout(placeOf(step), subfolderOf(step), name);
-    const reason = isKnown ? notReadable : 'only a run knows its source';
-    // The input that stands for what the unread source may depend on. Only a template can read variables.
-    const mayRead = isTemplate ? anything : anyPlainFile;
+      isSrcKnown &&
+      existingPaths.length === 0 &&
+      !/^[~$]/.test(srcName) &&
+      !leavesCheckout(placeOf(step), subfolderOf(step), srcName);
+    const reason = isSrcKnown ? notReadable : 'only a run knows its source';
+    // An unread template may depend on any variable or file. An unread source of `copy` may only be any file.
+    const unseenInput = isTemplate ? anything : anyPlainFile;
     const read = (): Content =>
-      isAbsent ? describeAbsent(step, name, mayRead) : notRendered(reason, inputsOf(src), mayRead);
-    return [{ path: inFolder(nameOf(src)), read }];
+      isAbsent
+        ? describeAbsent(step, srcName, unseenInput)
+        : notRendered(reason, inputsOf(src), unseenInput);
+    return [{ path: destinationOf(nameOf(src)), read }];
   }
-  return paths.flatMap((source): Candidate | readonly Candidate[] => {
+  return readablePaths.flatMap((source): Candidate | readonly Candidate[] => {
     const written = `its source is ${relativePath(access.root, source)}`;
-    const condition = isKnown
+    // A source that only fits `src` is written on the condition that a run chooses it.
+    const condition = isSrcKnown
       ? undefined
       : ({ kind: 'choice', written, inputs: inputsOf(src) } as const);
     const read = (): Content => (isTemplate ? renderSource(job, source) : copyFile(job, source));
-    if (access.files.isFile(source)) return { path: inFolder(source), source, condition, read };
+    if (access.files.isFile(source))
+      return { path: destinationOf(source), source, condition, read };
     // With a `/` at its end, only the content of a folder is copied.
-    const folder = name.endsWith('/') ? path : posix.join(path, basename(source));
+    const folder = srcName.endsWith('/') ? destPath : posix.join(destPath, basename(source));
     return sources.listBelow(source).map((file) => ({
       path: posix.join(folder, relative(source, file)),
       source: file,
@@ -208,15 +225,15 @@ function listCandidates(
   });
 }
 
-/** A source that Git ignores is unknown, and not missing. `mayRead` stands for what it may then read. */
-function describeAbsent(step: TaskStep, path: string, mayRead: Input): Content {
+/** The content of an absent source: missing, or unknown if Git ignores the source. It then depends on `unseenInput`. */
+function describeAbsent(step: TaskStep, path: string, unseenInput: Input): Content {
   const place = placeOf(step);
   const { project } = place;
   const name = isAbsolute(path) ? relativePath(project.root, path) : path;
   const bases = listBases(place, subfolderOf(step), path);
   if (mayBeIgnored(project, bases, path))
-    return { ...notRendered(`Git ignores \`${name}\``, [], mayRead), ignoredName: name };
-  // Only a name that is written out can have a typo. A computed one, such as that of a host, has similar ones on purpose.
+    return { ...notRendered(`Git ignores \`${name}\``, [], unseenInput), ignoredName: name };
+  // Only a name that is written out can have a typo. Computed names, such as those of hosts, are similar on purpose.
   const isWrittenOut = stringAt(step.task.args, 'src') === name;
   const meant = isWrittenOut ? findNearPath(project.files, bases, name)?.name : undefined;
   return { kind: 'missing', message: `\`${name}\` does not exist`, meant, inputs: [] };
@@ -246,6 +263,7 @@ function isWorthSearching(src: readonly Segment[], name: string): boolean {
   return lacksOnlyFacts || hasFixedText(toPattern(basename(name).replace(/\.j2$/, '')));
 }
 
+/** The content of a task that has the argument `content` in place of `src`. */
 function readContent(job: WriteJob): Content {
   const written = nodeAt(job.step.task.args, 'content');
   if (written !== undefined && written.kind !== 'null')
@@ -254,6 +272,7 @@ function readContent(job: WriteJob): Content {
   return segments ? { kind: 'text', segments } : notRendered('it has no source', []);
 }
 
+/** Renders the template at the path `source`, with the options that the task gives, such as `trim_blocks`. */
 function renderSource(job: WriteJob, source: string): Content {
   const { args, scope } = job;
   const unsupportedOption = ['newline_sequence', 'output_encoding'].find((key) => args.has(key));

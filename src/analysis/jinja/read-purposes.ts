@@ -1,8 +1,9 @@
 /**
- * Says what a text does with the value of each expression in it:
+ * Gives each expression of a template its *purpose*, which says what the template does with the value. The text `'no'`,
+ * for example, counts as true where its truth is taken, and as false where it is decoded.
  *
  *     {% if x %}      `truth`: `x` is taken as true or false as it is
- *     {{ x | bool }}  `decoded`: what `x` stands for is asked in another way
+ *     {{ x | bool }}  `decoded`: `x` is converted or tested first, as also in `x == 'no'` and `x is defined`
  *     {{ x }}         `value`: anything else
  */
 import { shortPluginName } from '../../base/text/ansible-names.js';
@@ -36,6 +37,7 @@ export function findPurposes(
   return purposes;
 }
 
+/** A part that can become the result of its parent, such as `b` in `a or b`, inherits the purpose `ofParent`. */
 function purposeOfPart(part: JinjaNode, parent: JinjaNode, ofParent: Purpose): Purpose {
   if (parent.type === 'unary') return parent.operator === 'not' ? 'truth' : 'value';
   if (parent.type === 'logic') return part === parent.left ? 'truth' : ofParent;
@@ -50,6 +52,7 @@ function purposeOfPart(part: JinjaNode, parent: JinjaNode, ofParent: Purpose): P
   return comparesWithText ? 'decoded' : 'value';
 }
 
+/** The purpose of `x` in `x | filter`. In `x | lower == 'no'` the result is decoded, and therefore `x` is too. */
 function purposeBeforeFilter(filter: string, ofResult: Purpose): Purpose {
   if (filter === 'ternary') return 'truth';
   if (filter === 'bool' || ofResult === 'decoded') return 'decoded';

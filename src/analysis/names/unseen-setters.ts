@@ -1,7 +1,9 @@
 /**
  * Finds what may set a variable although no definition of it is visible: an encrypted file, a missing role or file, an
- * unread inventory, or `-e`. `lint` and `diff` ask this before they call a variable undefined, and each decides which
- * of these keep it quiet.
+ * unread inventory, or `-e`. If the role `acme.ntp` is not installed, for example, it is likely to set `ntp_servers`.
+ * `lint` and `diff` ask this before they call a variable undefined, and each decides which answers keep it quiet.
+ *
+ * A `NameScope` is the project together with the files of one inventory.
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import { classifySpelledName } from '../../base/secrecy/secret-names.js';
@@ -31,6 +33,7 @@ export interface UnseenSetter {
 
 interface UnseenQuestion {
   readonly name: string;
+  /** The place that reads the variable. */
   readonly read: Span;
   /** False if the hosts are unknown, or a source of the inventory was not read. */
   readonly isInventoryRead: boolean;
@@ -38,32 +41,33 @@ interface UnseenQuestion {
 
 /**
  * Lists what may set a name unseen, each kind at most once. `-e` is not listed, since it may set any name. `isPassed`
- * says whether the project uses it for this one.
+ * says whether the project passes a certain name with `-e`.
  */
 export function listUnseenSetters(
   scope: NameScope,
   { name, read, isInventoryRead }: UnseenQuestion,
 ): readonly UnseenSetter[] {
   const { project } = scope;
-  // A gap is a role or file that could not be read.
-  const gaps = new Set(
+  // A gap is a role or file that could not be read, and its kind says why.
+  const gapKinds = new Set(
     findDefinitions(project, name, scope.sources)
       .gaps.filter(({ span }) => isInUse(scope, span.source.path))
       .map(({ kind }) => kind),
   );
-  const isSecret = classifySpelledName(name) !== undefined || name.includes('vault');
-  const isOfRole = listWordsOfMissingRoles(project).has(prefixOf(name));
+  const isNamedLikeSecret = classifySpelledName(name) !== undefined || name.includes('vault');
+  const isNamedLikeMissingRole = listWordsOfMissingRoles(project).has(prefixOf(name));
   // An absent variables file is usually kept out of Git, so no commit shows a new name in it.
-  const isInAbsentFile = isLoadedAt(scope, read, listAbsentVariables(project));
+  const loadsAbsentFile = isLoadedAt(scope, read, listAbsentVariables(project));
   const setters: UnseenSetter[] = [];
   const add = (kind: UnseenSetter['kind'], isLikely: boolean): number =>
     setters.push({ kind, isLikely });
-  if (gaps.has('encrypted')) add('vault', isSecret);
-  if (gaps.has('missing-role') || isOfRole) add('missing role', isOfRole);
-  if (gaps.has('missing-file') || gaps.has('templated') || isInAbsentFile)
-    add('missing file', isInAbsentFile);
+  if (gapKinds.has('encrypted')) add('vault', isNamedLikeSecret);
+  if (gapKinds.has('missing-role') || isNamedLikeMissingRole)
+    add('missing role', isNamedLikeMissingRole);
+  if (gapKinds.has('missing-file') || gapKinds.has('templated') || loadsAbsentFile)
+    add('missing file', loadsAbsentFile);
   if (!isInventoryRead) add('unknown inventory', !hasVarsFiles(project));
-  if (isSecret) add('secret store', true);
+  if (isNamedLikeSecret) add('secret store', true);
   return setters;
 }
 
@@ -74,13 +78,14 @@ const hasVarsFiles = oncePerObject((project: Project): boolean =>
 
 /** The entries of `vars_files` and `include_vars` that lead to no file of the project, under any of their names. */
 const listAbsentVariables = oncePerObject((project: Project): readonly FileReference[] => {
-  const named = listNamedFiles(project);
-  const withFile = new Set(
-    named.flatMap(({ paths, span }) =>
+  const references = listNamedFiles(project);
+  // The alternative names of one entry, as with `first_found`, share its span.
+  const spansWithFile = new Set(
+    references.flatMap(({ paths, span }) =>
       paths.some((path) => project.files.admits(path)) ? span : [],
     ),
   );
-  return named.filter(({ span }) => !withFile.has(span));
+  return references.filter(({ span }) => !spansWithFile.has(span));
 });
 
 /**
@@ -92,6 +97,7 @@ export function includesUnreadFile(scope: NameScope, place: Span): boolean {
   const absent = new Set(listAbsentVariables(project).map(({ span }) => span));
   const isLocked = (path: string): boolean =>
     project.files.parseIf(path, isVaultText).gap?.kind === 'encrypted';
+  // The loaded values last beyond the play, so each include counts for all plays of its playbooks.
   const includes = listNamedFiles(project)
     .filter(
       ({ how, span, paths }) =>
@@ -112,8 +118,8 @@ function isLoadedAt(
   files: readonly Pick<FileReference, 'plays'>[],
 ): boolean {
   if (files.length === 0) return false;
+  // What uses the file that has the read: plays, or hosts and groups of the inventory.
   const users = new Set(listUsers(scope, read));
-  // A user of a file that is no play is a host or group of the inventory.
   const isOfInventory = ![...users].every(isPlay);
   return isOfInventory || files.some(({ plays }) => plays.some((play) => users.has(play)));
 }
@@ -133,7 +139,7 @@ const listWordsOfMissingRoles = oncePerObject(
     ),
 );
 
-/** Shorter words start each other by chance. */
+/** A shorter word may be the start of another word by chance. */
 const minRelatedLength = 4;
 
 /**
@@ -148,6 +154,7 @@ export function isOfMissingRole(project: Project, name: string): boolean {
   return [...listWordsOfMissingRoles(project)].some((word) => word === prefix || isRelated(word));
 }
 
+/** The first word of a name, such as `ntp` for `_NTP_servers`. */
 function prefixOf(name: string): string {
   return name.toLowerCase().split('_').find(Boolean) ?? '';
 }

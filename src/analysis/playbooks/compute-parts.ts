@@ -5,8 +5,8 @@
  *     set_fact:
  *       db: {port: 5432, host: "{{ probe.stdout }}"}    # `db.port` is known, and `db.host` is not
  *
- * Each part also gets its *origin*: the values that it was computed from, and whether one of them is hidden as a
- * secret.
+ * Each part also gets its *origin*: the values that it was computed from (`inputs`), and whether one of them is a
+ * secret that output must hide (`readsHidden`).
  */
 import type { Node } from '../../formats/yaml/node.js';
 import { stopAt, type Raw } from '../../formats/jinja/expressions.js';
@@ -40,6 +40,7 @@ export interface Job {
   readonly findUnknown: (result: Evaluation) => UnknownValue | undefined;
 }
 
+/** A job, with what has been learned while its parts are computed. */
 interface Progress extends Job {
   /** The cause of the first unknown part. */
   unknown: UnknownValue | undefined;
@@ -54,8 +55,8 @@ const maxDepth = 4;
  * Computes a value. Two functions of the evaluator do the work here and below:
  * - `convert` turns YAML into a `Raw` value, whose templates are not evaluated yet. The path `['']` says that the value
  *   is written in a task, and is no variable.
- * - `finish` runs an action as one evaluation, and completes the value that it returns. An action that returns `null` is
- *   run only to learn what it reads, and whether that is known.
+ * - `finish` runs an action as one evaluation, and completes the value that it returns. An action that returns `null`
+ *   is run only to learn what it reads, and whether that is known.
  */
 export function computeParts(job: Job): Value {
   const { evaluator, scope, written } = job;
@@ -73,6 +74,7 @@ export function computeItems(job: Job, plugin: string | undefined): Value {
   const { evaluator, scope, written } = job;
   const { finish, interpreter, convert, stack } = evaluator.parts;
   let items: readonly LoopItem[] = [];
+  // The action only fills `items`, and leaves each unevaluated. `listing` says whether the list itself is known.
   const listing = finish(written, () => {
     const result = interpreter.listItems(
       plugin,
@@ -90,10 +92,11 @@ export function computeItems(job: Job, plugin: string | undefined): Value {
     return unknown ?? unknownValue('input', written);
   const origin = originOf(job, listing, undefined);
   // A note that the order of the items is uncertain belongs to the list, but not to any single item.
-  const ofItems = { ...origin, notes: origin.notes.filter((note) => !isOrderNote(note)) };
+  const originOfItems = { ...origin, notes: origin.notes.filter((note) => !isOrderNote(note)) };
   const progress: Progress = { ...job, unknown: undefined, reused: new Set() };
   const nodes = items.flatMap(({ raw }) => {
-    const node = computePart(progress, raw, ofItems, 1);
+    const node = computePart(progress, raw, originOfItems, 1);
+    // `templateOf` is the text as it is written, and empty for an item that is no template.
     return node?.kind === 'unknown' && templateOf(raw) !== ''
       ? textAt(written, templateOf(raw))
       : (node ?? []);
@@ -120,14 +123,16 @@ function computePart(progress: Progress, raw: Raw, outer: Origin, depth: number)
   }
   // The part is first evaluated as a whole. It is split only if some of it is unknown or secret.
   const whole = evaluator.parts.finish(written, () => raw);
-  const isLimited = whole.kind === 'unknown' && whole.obstacle.kind === 'limit';
+  const exceedsWorkLimit = whole.kind === 'unknown' && whole.obstacle.kind === 'limit';
   const hasSecretOrUnknownPart = whole.readsHidden || findUnknown(whole) !== undefined;
-  return hasSecretOrUnknownPart && !isLimited && depth < maxDepth
+  return hasSecretOrUnknownPart && !exceedsWorkLimit && depth < maxDepth
     ? computeContainer(progress, raw, outer, depth)
     : toNode(progress, whole, outer);
 }
 
-/** Evaluates only the outside of a list or map, and then each of its parts. */
+/**
+ * Evaluates a value just far enough to get its items or entries, and then each of these. Any other value stays whole.
+ */
 function computeContainer(
   progress: Progress,
   raw: Raw,
@@ -135,17 +140,19 @@ function computeContainer(
   depth: number,
 ): Node | undefined {
   const {
-    evaluator: { parts },
+    evaluator: { parts: tools },
     written,
   } = progress;
   let container = undefined as Container | undefined;
-  const top = parts.finish(written, () => {
-    const value = parts.interpreter.force(raw);
+  const outermost = tools.finish(written, () => {
+    // `force` evaluates a template, but not the templates inside the list or map that it gives.
+    const value = tools.interpreter.force(raw);
     container = openContainer(value);
     return container ? null : value;
   });
-  if (container === undefined || progress.findUnknown(top)) return toNode(progress, top, outer);
-  const origin = originOf(progress, top, outer);
+  if (container === undefined || progress.findUnknown(outermost))
+    return toNode(progress, outermost, outer);
+  const origin = originOf(progress, outermost, outer);
   const entries = container.parts.flatMap(([key, part]) => {
     const node = computePart(progress, part, origin, depth + 1);
     return node ? [[key, node] as const] : [];
@@ -171,6 +178,7 @@ function toNode(
   progress.unknown ??= unknown;
   if (unknown !== undefined || result.kind !== 'value') return undecidedAt(progress.written);
   const origin = originOf(progress, result, outer);
+  // `withOrigin` also marks all that lies inside the value, and `withOwnOrigin` only the value itself.
   if (origin.inputs !== undefined || origin.readsHidden) return withOrigin(result.value, origin);
   return outer ? withOwnOrigin(result.value, origin) : result.value;
 }

@@ -1,8 +1,12 @@
 /**
  * Lists the variables that one file sets: through `vars`, `set_fact`, `register`, the parameters of roles, and so on.
- * The result depends only on the text of the file, and is computed once.
- * The keys of a plain map of variables get the kind `file`. The caller knows where the file lies and what loads it, and
- * may replace that kind.
+ *
+ *     - hosts: web
+ *       vars: {port: 80}                          # `port`, of the kind `play_vars`
+ *       tasks: [{command: id, register: probe}]   # `probe`, of the kind `register`
+ *
+ * The result depends only on the text of the file, and is computed once. So the keys of a plain map of variables get
+ * the kind `file`. A caller that knows where the file lies, and what loads it, may replace that kind.
  */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Source, Span } from '../../base/source/source.js';
@@ -61,22 +65,25 @@ export const definitionsInMeta = oncePerObject((root: Node): Definitions =>
 /** For an inventory in YAML or JSON, typed or not. */
 export const definitionsInInventory = oncePerObject((root: Node): Definitions =>
   collect((add) => {
-    // Maps the `vars` of each item in a service's `roles` to the name of that role.
+    // A service of a typed inventory may have `roles: [{role: nginx, vars: {…}}]`. This maps each such `vars` entry to
+    // the name of its role. The walk gets to `roles` before the `vars` in it.
     const roleOf = new Map<Entry | undefined, string | undefined>();
     walkNodes(root, (node, entry) => {
       for (const item of entry?.key === 'roles' ? mapsOf(node) : [])
         roleOf.set(findEntry(item, 'vars'), stringAt(item, 'role'));
       const owner = entry && roleOf.get(entry);
       const kind = owner === undefined ? 'inventory' : 'role_entry_vars';
-      const hosts = entry?.key === 'hosts' ? entriesOf(node).map(({ value }) => value) : [];
+      // Variables are the keys directly below `vars` or `compose`, and the keys below each host of `hosts`.
+      const varsOfHosts = entry?.key === 'hosts' ? entriesOf(node).map(({ value }) => value) : [];
       const holdsVariables = entry?.key === 'vars' || entry?.key === 'compose';
-      for (const map of holdsVariables ? [node] : hosts)
+      for (const map of holdsVariables ? [node] : varsOfHosts)
         for (const { key, value } of entriesOf(map))
           add(key.replaceAll('-', '_'), { kind, owner, span: value });
     });
   }),
 );
 
+/** For an INI inventory: the lines of a section such as `[web:vars]`, and each `key=value` on the line of a host. */
 export const definitionsInIni = oncePerObject((source: Source): Definitions =>
   collect((add) => {
     for (const { key = '', children: lines } of scanIni(source).root.children) {
@@ -88,11 +95,12 @@ export const definitionsInIni = oncePerObject((source: Source): Definitions =>
 
 /**
  * Runs `read`, and indexes the definitions that it adds. A templated name counts only in `set_fact`, and only if it has
- * fixed text.
+ * fixed text: `{{ kind }}_port` is then a definition of any name that ends in `_port`.
  */
 function collect(read: (add: Add) => void): Definitions {
   const byName = new Map<string, Definition[]>();
-  const computed: (readonly [readonly string[], Omit<Definition, 'name'>])[] = [];
+  const computed: (readonly [pattern: readonly string[], definition: Omit<Definition, 'name'>])[] =
+    [];
   read((name, definition) => {
     if (!isTemplated(name)) memo(byName, name, () => []).push({ ...definition, name });
     else if (definition.kind === 'set_fact' && hasFixedText(toPattern(name)))
@@ -167,8 +175,8 @@ function addTasks(add: Add, tasks: readonly Task[]): void {
 }
 
 /**
- * Whether a text may have a `set_fact` with a templated name. No other text can set a variable without containing its
- * name.
+ * Whether a text may have a `set_fact` with a templated name. Only such a text can set a variable whose name it does
+ * not contain.
  */
 export function computesDefinitions(text: string): boolean {
   return text.includes('set_fact') && computedKey.test(text);

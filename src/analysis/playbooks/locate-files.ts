@@ -48,12 +48,14 @@ export function startOfPlay(project: Project, { folder, node }: Play): SearchSta
 /** Finds what a name leads to. `subfolder` is the folder that Ansible tries first, such as `vars` or `templates`. */
 export function locate(place: SearchStart, subfolder: string, name: string): Located {
   const { project, folder, role } = place;
-  const folders = new Map([
+  const folderVariables = new Map([
     ['playbook_dir', folder.path],
     ['role_path', role?.path],
     ['inventory_dir', project.inventoryFolders[0]],
   ]);
-  const path = replaceTemplates(name, (code) => folders.get(code) ?? wildcard);
+  // `{{ role_path }}` and the like become their folders, and any other template becomes a wildcard.
+  const path = replaceTemplates(name, (code) => folderVariables.get(code) ?? wildcard);
+  // Ansible also searches the roles that call this role, except for files of tasks.
   const callers = /^(?:tasks|handlers)$/.test(subfolder) ? [] : listCallers(place);
   const bases = listBases(place, subfolder, path, callers);
   if (!path.includes(wildcard)) {
@@ -61,8 +63,10 @@ export function locate(place: SearchStart, subfolder: string, name: string): Loc
     return { paths: base === undefined ? [] : [resolve(base, path)], isTemplated: false };
   }
   // A name without fixed text would fit every file, so it is tried only in subfolders such as `vars/`.
-  const starts = bases.filter((base) => !lacksFixedName(path) || basename(base) === subfolder);
-  const fitting = (isAbsolute(path) ? ['/'] : starts).map((base) =>
+  const searchedBases = bases.filter(
+    (base) => !lacksFixedName(path) || basename(base) === subfolder,
+  );
+  const fitting = (isAbsolute(path) ? ['/'] : searchedBases).map((base) =>
     expandPattern(project.files, base, path),
   );
   // The variable in `{{ folder }}/a.yml` may also name one of the known folders itself.
@@ -83,8 +87,8 @@ export function locate(place: SearchStart, subfolder: string, name: string): Loc
 }
 
 /**
- * Whether a candidate is a list of tasks. Ansible also looks for variables beside a task, where
- * `{{ system }}_{{ version }}.yml` fits such files.
+ * Whether a candidate is a list of tasks. Ansible also looks for variables files in the folder of the task, so a name
+ * such as `{{ system }}_{{ version }}.yml` would fit files of tasks too.
  */
 function holdsTasks(project: Project, path: string): boolean {
   const isBesideTasks = /\.ya?ml$/.test(path) && liesIn(project, path, 'tasks', 'handlers');
@@ -99,6 +103,7 @@ export function listBases(
   callers = listCallers(place),
 ): readonly string[] {
   const { folder, role, file } = place;
+  // Each folder is tried first with the subfolder and then without, unless the path already starts with the subfolder.
   const listIn = (parent: string): readonly string[] =>
     path.startsWith(`${subfolder}/`) ? [parent] : [join(parent, subfolder), parent];
   const nearby = [role?.path ?? [], callers, dirname(file)].flat().flatMap(listIn);
@@ -117,12 +122,13 @@ export function listBases(
  */
 export function leavesCheckout(place: SearchStart, subfolder: string, name: string): boolean {
   if (!isAbsolute(name) && !name.includes('../')) return false;
+  // `explainKeptOut` says why the checkout may lack a path. A path that Git only ignores does not leave it.
   return listBases(place, subfolder, name)
     .map((base) => explainKeptOut(place.project, resolve(base, name)))
     .some((reason) => reason !== undefined && reason !== 'ignored');
 }
 
-/** For the includes and imports of a role, Ansible also tries `tasks/` or `handlers/` of the folder in which it is started. */
+/** For the includes and imports of a role, Ansible also tries `tasks/` or `handlers/` in its working directory. */
 function listInWorkingFolder(
   { project, folder, role }: SearchStart,
   subfolder: string,
@@ -159,12 +165,13 @@ export function joinLocated(all: readonly Located[]): Located {
 
 /** What a name leads to for one host. */
 export interface Found extends Pick<Located, 'isCut'> {
-  /** The paths that may be read. */
+  /** The paths that this program may read: those in the project or in installed content. */
   readonly paths: readonly string[];
   /** False if the paths are only candidates. */
   readonly isKnown: boolean;
   /** True if it also leads to a path that may not be read. */
   readonly isOutside?: boolean;
+  /** Says what could not be found or read. */
   readonly gap?: Gap | undefined;
 }
 
@@ -183,13 +190,13 @@ export function locateResolved(
     : locate(place, subfolder, text);
   const nestedPaths = reach === 'known' ? listNestedPaths(place, subfolder, text) : [];
   const beside = reach === 'fitting' ? listBeside(place, subfolder, text) : [];
-  const all = [...new Set([...located.paths, ...nestedPaths, ...beside])];
-  const paths = all.filter(place.project.files.admits);
+  const existingPaths = [...new Set([...located.paths, ...nestedPaths, ...beside])];
+  const paths = existingPaths.filter(place.project.files.admits);
   const isKnown = reach === 'known' && paths.length < 2;
   return {
     paths,
     isKnown,
-    isOutside: paths.length < all.length,
+    isOutside: paths.length < existingPaths.length,
     ...(located.isCut && { isCut: true }),
   };
 }
@@ -208,6 +215,7 @@ function listBeside(place: SearchStart, subfolder: string, name: string): readon
   const { project, folder, role, file } = place;
   const path = replaceTemplates(name);
   if (!lacksFixedName(path)) return [];
+  // A line that starts with `- ` shows a list: a variables file has none, and a file of tasks has one.
   const hasRightContent = (text: string): boolean =>
     subfolder === 'vars' ? !/^- /m.test(text) : /^- /m.test(text) && !looksLikePlaybook(text);
   return [...new Set([role?.path ?? [], dirname(file), folder.path].flat())]
@@ -265,7 +273,7 @@ export function listSpellings(name: string, task: Task): readonly string[] {
   return inputs.length === 0 ? [name] : inputs;
 }
 
-/** Many plays name the same `vars/{{ stage }}.yml`, in a folder that grows with the project. */
+/** The cache of `expandPattern`. Many plays name the same `vars/{{ stage }}.yml`, and its folder may be large. */
 const expansions = oncePerObject((_files: ProjectFiles) => new Map<string, Located>());
 
 /** The existing paths below `base` that fit a path with wildcards. */

@@ -1,7 +1,10 @@
 /**
- * Lists the files of a project. The tree is divided into *parts*: a new one starts at each folder that a search for
- * playbooks skips, such as `roles`, `tests` or another project. Each caller chooses the parts that it wants, and each
- * part is read from disk only once.
+ * Lists the files of a project. The tree is divided into *parts*, so that each caller can choose the parts that it
+ * wants, and each part is read from disk only once. A new part starts at each folder that a search for playbooks skips:
+ *
+ *     site.yml, plays/db.yml       # the part of the root
+ *     roles/web/tasks/main.yml     # the part `roles`
+ *     roles/web/templates/a.j2     # the part `roles/web/templates`
  */
 import { basename, join } from 'node:path';
 import { pushAll } from '../../base/data/arrays.js';
@@ -29,24 +32,28 @@ interface Part extends ProjectWalk {
 
 /** `enters` is asked for each folder at which a part starts. By default, all parts are listed. */
 export function walkProject(
-  all: Files,
+  disk: Files,
   root: string,
   enters: (folder: string) => boolean = () => true,
 ): ProjectWalk {
   const files: string[] = [];
   const varsParents: string[] = [];
-  const folders = [root];
+  // The loop below adds to this queue.
+  const partStarts = [root];
   let size = 0;
-  const roleFolders = all.keep(listRolesPaths, '', () => listRolesPaths(all.system, all.config()));
-  for (const folder of folders) {
-    // Of all settings, only `roles_path` changes a part, and only with the folders that lie in it.
-    const inner = roleFolders.filter((path) => path.startsWith(folder));
-    const part = all.keepForAll(walkPart, [folder, ...inner].join('\n'), () =>
-      walkPart(all, folder, inner),
+  // `keep` caches a result until a file changes. `keepForAll` also shares it between different `ansible.cfg` files.
+  const roleFolders = disk.keep(listRolesPaths, '', () =>
+    listRolesPaths(disk.system, disk.config()),
+  );
+  for (const folder of partStarts) {
+    // The only setting that changes a part is `roles_path`, through its folders inside the part. So they join the key.
+    const innerRoleFolders = roleFolders.filter((path) => path.startsWith(folder));
+    const part = disk.keepForAll(walkPart, [folder, ...innerRoleFolders].join('\n'), () =>
+      walkPart(disk, folder, innerRoleFolders),
     );
     pushAll(files, part.files);
     pushAll(varsParents, part.varsParents);
-    pushAll(folders, part.parts.filter(enters));
+    pushAll(partStarts, part.parts.filter(enters));
     size += part.size;
     if (!part.isComplete || size > maxEntries) return { files, varsParents, isComplete: false };
   }
@@ -54,22 +61,24 @@ export function walkProject(
 }
 
 /** Like `walkProject`, without roles and collections. */
-export function walkOutsideRoles(all: Files, root: string): ProjectWalk {
-  return all.keep(walkOutsideRoles, root, () =>
-    walkProject(all, root, (folder) => !/^(?:roles|ansible_collections)$/.test(basename(folder))),
+export function walkOutsideRoles(disk: Files, root: string): ProjectWalk {
+  return disk.keep(walkOutsideRoles, root, () =>
+    walkProject(disk, root, (folder) => !/^(?:roles|ansible_collections)$/.test(basename(folder))),
   );
 }
 
-function walkPart(all: Files, start: string, roleFolders: readonly string[]): Part {
-  const { system } = all;
+function walkPart(disk: Files, start: string, roleFolders: readonly string[]): Part {
+  const { system } = disk;
   const folders = [start];
   const parts: string[] = [];
+  // The walk asks this about each folder that it meets. It lists only files, so the folders are recorded here.
   const skipsFolder = (folder: string): boolean => {
-    const isPart = isSkippedFolder(system, folder) || roleFolders.includes(folder);
-    (isPart ? parts : folders).push(folder);
-    return isPart;
+    const startsPart = isSkippedFolder(system, folder) || roleFolders.includes(folder);
+    if (startsPart) parts.push(folder);
+    else folders.push(folder);
+    return startsPart;
   };
-  const { files, isComplete } = all.walk([start], { maxEntries, skipsFolder });
+  const { files, isComplete } = disk.walk([start], { maxEntries, skipsFolder });
   const varsParents = folders.filter((folder) =>
     varsKinds.some((kind) => findKindIn(system, folder, kind) === 'folder'),
   );

@@ -1,11 +1,14 @@
 /**
- * The loop of the interpreter. It goes once through the sections, roles, files and tasks of a play, for all its hosts
- * together, and appends a step for each to `run.steps`. For a task that affects later ones, such as `set_fact` or
- * `include_tasks`, it calls the function in `actions/`. What cannot be read or followed is recorded as a *gap*.
+ * Follows one play in the order in which Ansible would run it, for all its hosts together. It appends a *step* to
+ * `run.steps` for each task, and for the start of the play and of each role and file:
  *
- * A *step* is a task, or the start of a play, role or file. Its *scope* has the conditions and variables that it
- * inherits, and its *time* counts the steps. A file that changes nothing for later tasks is *postponed*: it gets one step
- * here, and a second walk goes through its tasks only if a question needs them.
+ *     - hosts: web             # play
+ *       roles: [nginx]         # role, file (its `tasks/main.yml`), and then each task of that file
+ *       tasks: [{ping: }]      # task, end
+ *
+ * The `time` of a step is its position in the run, and its `scope` has the conditions and variables that it inherits.
+ * A task that affects later ones, such as `set_fact` or `include_tasks`, is passed to its function in `actions/`. What
+ * cannot be read or followed is recorded as a *gap*.
  */
 import { once } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
@@ -48,26 +51,28 @@ interface Walk extends Walker {
   readonly runsAgain: RepeatTest;
 }
 
-/** `loading` is the step that `openPlay` has made: the start of the play as Ansible sees it while it loads the play. */
+/** Walks through a play. `loading` is its start as Ansible sees it while loading the play, before there is a host. */
 export function runPlay(loading: Step): void {
   const { run, play } = loading;
   const { project } = run;
   const walk = createWalk(run.steps, () => loading.time + run.steps.length);
   const start = walk.addStep(loading, loading.scope, { kind: 'play', parent: undefined });
-  const { entries, gaps } = linksOf(project, play);
-  const missing = noteLoadingGaps(start, gaps);
+  const { entries: roles, gaps } = linksOf(project, play);
+  const loadingGaps = noteLoadingGaps(start, gaps);
+  // Walks through a section such as `pre_tasks`, and says whether the play has it.
   const runSection = (key: string): boolean => {
     const list = nodeAt(play.node, key);
     if (list !== undefined) walk.runTasks(start, start.scope, readTasks(list));
     return list !== undefined;
   };
   const isUnordered = isOutOfStep(start) && run.listHosts().size > 1;
-  // The play is one stretch. If it is unordered, as with `serial`, a step may see what later tasks set on other hosts.
+  // A *stretch* is the range of steps of a play, or of one iteration of an include. It is `unordered` if the hosts may
+  // be at different tasks, as with `serial`. A step may then see what later tasks have set on other hosts.
   runStretch(run, walk.now, isUnordered ? 'unordered' : 'linear', (stretch) => {
-    // The first condition says that a host is in the play.
+    // A stretch is stored in the condition that leads into it. Here that is the first: the host is in the play.
     Object.assign(itemAt(start.scope.conditions, 0), { stretch });
     if (runSection('pre_tasks')) walk.flushHandlers();
-    enterRoles(walk, start, entries, missing);
+    enterRoles(walk, start, roles, loadingGaps);
     runSection('tasks');
     if (nodeAt(play.node, 'post_tasks') !== undefined) walk.flushHandlers();
     runSection('post_tasks');
@@ -82,17 +87,17 @@ export function runPlay(loading: Step): void {
 }
 
 /**
- * `file` is set for the walk through a postponed file, and is its step. The run has gone on by then, so the new steps
- * take from that step what `meta` tasks have ended.
+ * Creates a walk that appends to `steps`. `postponedFile` is the step of a file whose tasks are walked only later (see
+ * `enterFile`). The run has gone on by then, so that step, and not the run, says what `meta` tasks had ended.
  */
-function createWalk(steps: Step[], now: () => number, file?: Step): Walk {
+function createWalk(steps: Step[], now: () => number, postponedFile?: Step): Walk {
   const walk: Walk = {
     now,
     isFull: () => steps.length >= maxSteps,
-    handlers: once(() => openHandlers(file ?? itemAt(steps, 0), walk)),
+    handlers: once(() => openHandlers(postponedFile ?? itemAt(steps, 0), walk)),
     runsAgain: createRepeatTest(),
     addStep(parent, scope, fields) {
-      const { hasEnded, mayHaveLeftRole } = file ?? parent.run;
+      const { hasEnded, mayHaveLeftRole } = postponedFile ?? parent.run;
       const time = now();
       const step: Step = {
         ...parent,
@@ -133,19 +138,22 @@ function runTasks(walk: Walk, parent: Step, outer: Scope, tasks: readonly Task[]
     const scope = enterBlocks(outer, task, scopes);
     const step = walk.addStep(parent, scope, { kind: 'task', node: task.node, task }) as TaskStep;
     actions.get(task.action)?.(step, walk);
+    // Records what the task's `register` sets, if it has one.
     register(step);
   }
 }
 
 /**
- * The scope of a task inside its blocks. The tasks of a block share its conditions through `scopes`. With a `rescue`, a
- * host may skip any task but those of `always`.
+ * The scope of a task inside its blocks. `parts` has, for each block, the list that leads to the task: `block`,
+ * `rescue` or `always`. `scopes` caches the scope of each block and list, so that their tasks share the same
+ * conditions.
  */
 function enterBlocks(outer: Scope, { blocks, parts }: Task, scopes: Map<Node, Scope>): Scope {
   let scope = outer;
   for (const [depth, block] of blocks.entries()) {
     const part = parts[depth] ?? block;
     const inBlock = scopes.get(block) ?? withKeywords(scope, block);
+    // With a `rescue`, a host may skip any task but those of `always`. The empty condition stands for "may hold".
     const maySkip = nodeAt(block, 'rescue') !== undefined && part !== nodeAt(block, 'always');
     scope = scopes.get(part) ?? (maySkip ? withCondition(inBlock, {}) : inBlock);
     scopes.set(block, inBlock).set(part, scope);
@@ -153,7 +161,10 @@ function enterBlocks(outer: Scope, { blocks, parts }: Task, scopes: Map<Node, Sc
   return scope;
 }
 
-/** Walks through a file at once, or leaves that to `listSteps` if the file can be postponed. */
+/**
+ * Walks through a file of tasks. A file that changes nothing for later tasks is *postponed*: it gets only one step
+ * here, and a second walk (`listSteps`) goes through its tasks if a question needs them.
+ */
 function enterFile(walk: Walk, parent: Step, scope: Scope, path: string): void {
   if (walk.isFull() || !mayEnter({ ...parent, scope }, path)) return;
   // The file and those that it includes, if none of them changes anything. Undefined if it cannot be postponed.
@@ -196,6 +207,7 @@ function mayEnter(parent: Step, path: string): boolean {
   const openFiles = listChain(parent)
     .filter((step) => step.path !== undefined)
     .reverse();
+  // The visits to this same file that are still going on, innermost first.
   const [lastVisit, earlierVisit] = openFiles.filter(
     (step) => realPath(step.path ?? '') === realPath(path),
   );
@@ -232,19 +244,26 @@ function enterRoles(
   uses: readonly RoleUse[],
   gaps: readonly GapWrite[],
 ): void {
-  // The missing roles, with the first one at the end. The last round has no role, and takes those after all others.
-  const waiting = gaps.filter(({ gap }) => gap.isRole).reverse();
-  for (const use of [...uses, undefined]) {
-    while ((waiting.at(-1)?.gap.span.start ?? Infinity) < (use?.node.start ?? Infinity))
-      Object.assign(waiting.pop() ?? {}, { time: walk.now() });
-    if (use !== undefined) enterRole(walk, parent, parent.scope, use);
+  // A stack, with the first missing role on top.
+  const missingRoles = gaps.filter(({ gap }) => gap.isRole).reverse();
+  const passMissingBefore = (offset: number): void => {
+    while ((missingRoles.at(-1)?.gap.span.start ?? Infinity) < offset)
+      Object.assign(missingRoles.pop() ?? {}, { time: walk.now() });
+  };
+  for (const use of uses) {
+    passMissingBefore(use.node.start);
+    enterRole(walk, parent, parent.scope, use);
   }
+  passMissingBefore(Infinity);
 }
+
+/** Walks through the dependencies and the tasks of a role. `use` is the entry, include or import that names it. */
 
 function enterRole(walk: Walk, parent: Step, outer: Scope, use: RoleUse): void {
   const { run, play } = parent;
   const { project } = run;
   const parents = listUses(parent);
+  // There is a gap if the roles that lead here form a cycle, or are nested too deeply.
   const gap = checkChain(project, parents, use);
   if (gap !== undefined) {
     noteGap(parent, gap);
@@ -255,24 +274,25 @@ function enterRole(walk: Walk, parent: Step, outer: Scope, use: RoleUse): void {
   const inherited = use.args === undefined ? withKeywords(outer, use.node) : outer;
   const isUnconditional = hasOnlyIncludes(run, inherited);
   const isForAllHosts = isUnconditional && isReachedByAll(inherited);
-  // Ansible skips a role that has run before. `may` means that this depends on the host, and undefined that a limit is
-  // hit.
-  const runs = walk.isFull() ? undefined : walk.runsAgain(parent, use, isForAllHosts);
-  if (runs === undefined) {
+  // Ansible skips the tasks of a role that has run before. The answer is `may` if that depends on the host, and
+  // undefined if a limit is hit.
+  const runsTasksHere = walk.isFull() ? undefined : walk.runsAgain(parent, use, isForAllHosts);
+  if (runsTasksHere === undefined) {
     noteCut(
       { ...parent, node: use.node, scope: unlessRun(parent, inherited, use), time: walk.now() },
       `the role \`${use.role.name}\` is named too often to follow`,
     );
     return;
   }
-  const { entries, gaps, taskFiles } = linksOf(project, play, use);
+  const { entries: dependencies, gaps, taskFiles } = linksOf(project, play, use);
   const fields = { kind: 'role', node: use.node, use, parents, taskFiles } as const;
   const scope = roleScope({ ...parent, ...fields }, inherited);
+  // The start of the role, as the parent of its dependencies. It is not appended, since these come before the role.
   const entry: Step = { ...parent, ...fields, scope, parent, task: undefined, path: undefined };
 
-  // The dependencies come first, and those of a role that is skipped are judged on their own.
-  enterRoles(walk, entry, entries, noteLoadingGaps(entry, gaps));
-  if (runs === 'no') {
+  // Each dependency is judged on its own, even if this role is skipped.
+  enterRoles(walk, entry, dependencies, noteLoadingGaps(entry, gaps));
+  if (runsTasksHere === 'no') {
     const skipped = { ...entry, time: walk.now() };
     walk.handlers().add(skipped);
     noteRepeat(skipped, undefined);
@@ -280,17 +300,20 @@ function enterRole(walk: Walk, parent: Step, outer: Scope, use: RoleUse): void {
   }
   const step = walk.addStep(parent, scope, fields);
   walk.handlers().add(step);
+  // A `meta: end_role` ends only this role, so the flag that it sets is restored after the tasks.
   const { mayHaveLeftRole } = run;
-  let inner = scope;
-  if (runs === 'may') {
-    inner = unlessRun(parent, isUnconditional ? unlessEntered(parent, scope, use) : scope, use);
-    noteRepeat(step, inner);
+  let taskScope = scope;
+  if (runsTasksHere === 'may') {
+    // The tasks get the condition that the host has not run the role yet.
+    taskScope = unlessRun(parent, isUnconditional ? unlessEntered(parent, scope, use) : scope, use);
+    noteRepeat(step, taskScope);
   }
   for (const path of findRoleFiles(project.files, use.role, 'tasks', use.args))
-    enterFile(walk, step, inner, path);
+    enterFile(walk, step, taskScope, path);
   run.mayHaveLeftRole = mayHaveLeftRole;
   step.until = walk.now();
-  // Later entries of the role need to know who has run it. For lists of tasks (`takesVisible`) its tasks are evaluated.
+  // Later entries of the role need to know which hosts have run it. If the run serves to list the tasks of hosts
+  // (`takesVisible`), `noteRun` evaluates the tasks for that. The cheaper `noteEntry` only records who gets here.
   if (run.interpreter.takesVisible) noteRun(step, use);
   else if (isUnconditional) noteEntry(step, use);
 }
@@ -301,35 +324,35 @@ function hasOnlyIncludes(run: PlayRun, { conditions, keywords }: Scope): boolean
     // The first condition is the play, and only that of an include has `isOnlyWay`.
     conditions.slice(1).every(({ isOnlyWay }) => isOnlyWay !== undefined) &&
     !run.mayHaveLeftRole &&
-    selectsAll(run) &&
+    selectsAllTags(run) &&
     !keywords.slice(1).some((node) => nodeAt(node, 'tags') ?? nodeAt(node, 'run_once'))
   );
 }
 
 /**
- * Records that a repetition is not followed further. That matters only for a list of tasks (`takesVisible`), since the
- * earlier rounds have all values that the rest could set.
+ * Records that a repeated file or role is not followed further. That matters only if the run serves to list the tasks
+ * of hosts (`takesVisible`). For variables, the earlier rounds have all values that the rest could set.
  */
 function noteCut(step: Step, message: string): void {
   const { project, takesVisible } = step.run.interpreter;
   if (takesVisible) noteGap(step, project.files.note('limit', 'repeats', step.node, message));
 }
 
-function selectsAll({ interpreter: { flags } }: PlayRun): boolean {
+function selectsAllTags({ interpreter: { flags } }: PlayRun): boolean {
   return flags === undefined || (flags.tags.includes('all') && flags.skipTags.length === 0);
 }
 
 /**
- * Records and returns what Ansible misses when it loads a play or role. The gaps of includes and imports are left to their
- * own steps.
+ * Records and returns what Ansible misses when it loads a play or role. The gaps of includes and imports are left to
+ * their own steps.
  */
 function noteLoadingGaps(step: Step, gaps: readonly Gap[]): readonly GapWrite[] {
-  const isOfTask = (span: Span | Node): boolean =>
+  const isIncludeOrImport = (span: Span | Node): boolean =>
     'entries' in span &&
     span.entries.some(({ key }) =>
       /(?:include|import)_(?:tasks|role)$|^(?:include|action|local_action)$/.test(key),
     );
   const countBefore = step.run.gaps.length;
-  for (const gap of gaps) if (!isOfTask(gap.span)) noteGap(step, gap);
+  for (const gap of gaps) if (!isIncludeOrImport(gap.span)) noteGap(step, gap);
   return step.run.gaps.slice(countBefore);
 }

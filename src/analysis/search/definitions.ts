@@ -1,7 +1,11 @@
 /**
  * Finds where a variable is set in the whole project: in the inventory, in `group_vars` and `host_vars`, in roles,
  * plays and tasks, and in any other YAML file with such a key. It does not ask which plays and hosts reach a place, or
- * which value wins.
+ * which value wins. For `port`, it may find:
+ *
+ *     group_vars/web.yml               kind `group_vars`, owner `web`
+ *     roles/nginx/defaults/main.yml    kind `role_defaults`, owner `nginx`
+ *     old/settings.yml                 kind `file`, since nothing is known to load it
  */
 import { basename, dirname, join, sep } from 'node:path';
 import { mayHaveName } from '../playbooks/word-search.js';
@@ -43,8 +47,8 @@ interface ProjectDefinitions {
 }
 
 /**
- * Without a name, it parses all files and lists every variable. `inventory` has the files of the inventory, which count
- * even if they are outside the project.
+ * Finds the definitions of a variable. Without a name, it parses all files and lists every variable. `inventory` has
+ * the files of the inventory, which count even if they are outside the project.
  */
 export function findDefinitions(
   project: Project,
@@ -60,6 +64,7 @@ export function findDefinitions(
   for (const path of name === undefined ? index.paths : index.list(name, computesDefinitions))
     if (!paths.has(realPath(path)) || realPath(path) === path) paths.set(realPath(path), path);
   for (const path of listUnindexed(project)) memo(paths, path, () => path);
+  // The files of the inventory are read as inventories below, and must not count twice.
   for (const { path } of inventory) paths.delete(realPath(path));
   const inFiles = [...paths.values()].map((path) => searchFile(project, path, name));
   return {
@@ -90,10 +95,10 @@ export function findSetFor({ files, root }: Project, name: string, host: string)
     );
   const setsName = (text: string): boolean =>
     text.startsWith(`${name}:`) || text.includes(`\n${name}:`);
-  const others = walked.filter(
+  const otherYamlFiles = walked.filter(
     (path) => /\.ya?ml$/.test(path) && !isTemplateFile({ files, root }, path),
   );
-  return [...inVarsFolders, ...others].flatMap((path) => {
+  return [...inVarsFolders, ...otherYamlFiles].flatMap((path) => {
     const map = files.readIf(path, setsName) && files.parseIf(path).root;
     return map?.kind === 'map' ? definitionsIn(map)(name).flatMap(({ key }) => key ?? []) : [];
   });
@@ -107,6 +112,7 @@ const listUnindexed = oncePerObject((project: Project): readonly string[] => {
 
 const nothing: ProjectDefinitions = { definitions: [], gaps: [] };
 
+/** The cache of `findPurpose`. */
 const purposes = oncePerObject((project: Project) =>
   oncePerKey((path) => findPurpose(project, path)),
 );
@@ -117,6 +123,7 @@ function searchFile(project: Project, path: string, name: string | undefined): P
   const purpose = purposes(project)(path);
   if (purpose === undefined) return nothing;
   const source = files.readIf(path, isPlainText);
+  // A text without the name is not parsed, unless a `set_fact` in it may compute the name.
   const lacksName =
     source &&
     name !== undefined &&
@@ -126,13 +133,14 @@ function searchFile(project: Project, path: string, name: string | undefined): P
   // A file of no known purpose may be another inventory.
   const inInventory = source && purpose.kind === 'file' && searchInventory(project, source, name);
   if (inInventory) return { definitions: inInventory, gaps: [] };
+  // Otherwise, such a file counts only if it is named like YAML.
   if (purpose.kind === 'file' && !/\.ya?ml(?:\.sample)?$/.test(path)) return nothing;
   const { root, gap } = files.parseIf(path);
   if (root === undefined) return { definitions: [], gaps: gap ? [gap] : [] };
   // The purpose `role_params` marks the `meta/` of a role. In any other file, top-level keys get the file's purpose.
-  const definitions = (purpose.kind === 'role_params' ? definitionsInMeta : definitionsIn)(root);
+  const lookUp = purpose.kind === 'role_params' ? definitionsInMeta(root) : definitionsIn(root);
   return {
-    definitions: definitions(name).map((definition) =>
+    definitions: lookUp(name).map((definition) =>
       definition.kind === 'file' ? { ...definition, ...purpose } : definition,
     ),
     gaps: [],
@@ -140,8 +148,8 @@ function searchFile(project: Project, path: string, name: string | undefined): P
 }
 
 /**
- * Undefined if the file is not an inventory: a typed one, a `static` one in INI or YAML, or a `dynamic` script or
- * plugin.
+ * The definitions in a file that is an inventory: a `typed` one, a `static` one in INI or YAML, or a `dynamic` script
+ * or plugin. Undefined for any other file.
  */
 function searchInventory(
   project: Project,
@@ -180,15 +188,18 @@ const partsOfRoles: Readonly<Record<string, Definition['kind']>> = {
 function findPurpose(project: Project, path: string): Purpose | undefined {
   const loadedAs = listLoaded(project).kinds.get(project.files.realPath(path));
   const { kind: folderKind, inner } = classifyPath(project, path);
-  const names = inner.split(sep);
+  // For `group_vars/web/db.yml`, these are `web` and `db.yml`.
+  const innerNames = inner.split(sep);
   const isYaml = hasVariablesName(path);
   const isInVarsFolder = folderKind === 'group_vars' || folderKind === 'host_vars';
-  if (isInVarsFolder && (isYaml || names.length === 1) && !path.endsWith('~')) {
-    return { kind: folderKind, owner: names[0]?.replace(/\.(?:ya?ml|json)$/, '') };
+  // A file directly in the folder counts with any ending, since `host_vars/db.example.org` seems to have one.
+  if (isInVarsFolder && (isYaml || innerNames.length === 1) && !path.endsWith('~')) {
+    return { kind: folderKind, owner: innerNames[0]?.replace(/\.(?:ya?ml|json)$/, '') };
   }
   const [role, part = ''] = findRolePart(project, path) ?? [];
   const kind = partsOfRoles[part];
   if (isYaml && (kind === 'role_defaults' || kind === 'role_vars')) return { kind, owner: role };
+  // Any other file that a play loads by its path gets the kind `vars_files` or `include_vars`.
   if (loadedAs !== undefined) return { kind: loadedAs };
   if (role !== undefined) return isYaml && kind !== undefined ? { kind } : undefined;
   return path.endsWith('.j2') || folderKind === 'templates' ? undefined : { kind: 'file' };
@@ -199,11 +210,11 @@ const rolesByPath = oncePerObject(
 );
 
 /**
- * The name of the innermost role around a file, and its folder that has the file, such as `defaults`. The role need not
- * be in use.
+ * The innermost role around a file, and the folder of that role which has the file: `['web', 'defaults']` for
+ * `roles/web/defaults/main.yml`. The role need not be in use.
  */
 function findRolePart(project: Project, path: string): readonly [string, string] | undefined {
-  const { role, isInRoles } = classifyPath(project, path);
+  const { role: apparentRole, isInRoles } = classifyPath(project, path);
   for (let part = dirname(path); part !== dirname(part); part = dirname(part)) {
     if (part === project.root) break;
     const home = dirname(part);
@@ -211,8 +222,11 @@ function findRolePart(project: Project, path: string): readonly [string, string]
       rolesByPath(project).get(home) ?? rolesByPath(project).get(project.files.realPath(home));
     if (name !== undefined) return [name, basename(part)];
     // A folder that only looks like a role counts too, unless it has playbooks and lies outside `roles/`.
-    if (home === role && (isInRoles || !project.plays.some((play) => play.folder.path === role)))
-      return [basename(role), basename(part)];
+    if (
+      home === apparentRole &&
+      (isInRoles || !project.plays.some((play) => play.folder.path === apparentRole))
+    )
+      return [basename(apparentRole), basename(part)];
   }
   return undefined;
 }
@@ -231,11 +245,12 @@ const listLoaded = oncePerObject((project: Project) => {
     references.flatMap(({ paths, span }) => (paths.length > 0 ? span : [])),
   );
   for (const { how, paths, span, text, isTemplated } of references) {
-    const admitted = paths.filter(files.admits);
-    for (const path of admitted)
+    // Only the paths in the project or in installed content may be read.
+    const readablePaths = paths.filter(files.admits);
+    for (const path of readablePaths)
       if (!isTemplated || hasYamlName(path))
         memo(kinds, path, () => (how === 'vars_files' ? how : 'include_vars'));
-    if (admitted.length > 0 || (paths.length === 0 && spansWithFile.has(span))) continue;
+    if (readablePaths.length > 0 || (paths.length === 0 && spansWithFile.has(span))) continue;
     const kindIfAbsent = isTemplated ? 'templated' : 'missing-file';
     gaps.push(
       noteUnfound(files, paths.length > 0 ? 'outside' : kindIfAbsent, { name: text, span }),

@@ -1,7 +1,8 @@
 /**
  * Finds the templates for which an *old core*, ansible-core up to 2.18, may give another result than ours. There, a
  * template produces text, which is then read as a Python literal if it looks like one: `"{{ 40 + 40 }}"` gives the text
- * `80`, and `"[{{ 1 }}]"` gives a list. Such results only get a note, and are not computed.
+ * `80`, and `"[{{ 1 }}]"` gives a list. Our results are always those of 2.19 and later. The result of an old core is
+ * not computed: ours only gets a note that it may differ.
  */
 import type { StringNode } from '../../formats/yaml/node.js';
 import {
@@ -56,7 +57,7 @@ export interface Rendered {
  */
 export function differsOn(core: OldCore, rendered: Rendered, { lookups }: Frame): boolean {
   const { template, value } = rendered;
-  // A name may be undefined, and so may any key of a map.
+  // `lookups` are the variables that the template has read. Each may be undefined, and so may any key of a map.
   const mayReadUndefined = lookups.some((read) =>
     read.value === undefined ? !globalNames.has(read.name) : isKind(read.value, 'dict'),
   );
@@ -67,14 +68,18 @@ export function differsOn(core: OldCore, rendered: Rendered, { lookups }: Frame)
   // Up to 2.18, `bool` returns null as it is.
   if (lookups.some((read) => read.value === null) && /\|\s*bool\b/.test(template.text)) return true;
   if (typeof value === 'string' && printsDifferently(template, value)) return true;
-  // The rest is about the type of the result. `isNative` is the setting `jinja2_native`, with which numbers keep theirs.
+  // The rest is about the type of the result. `keepsNull` is false if `null_representation` is set. `isNative` is the
+  // setting `jinja2_native`, with which a number stays a number.
   if (value === null) return !core.keepsNull || !copiesWrittenValue(rendered);
   if (isNumberOrNull(value)) return !core.isNative && !copiesWrittenValue(rendered);
   if (typeof value === 'string') return isLiteral(value, core) && !endsAsText(template, core);
   return typeof value === 'object' && !/^(?:list|dict|omit)$/.test(value.kind);
 }
 
-/** Up to 2.18, the lookup fails for an undefined value even if nothing uses it, or else takes its default. */
+/**
+ * Whether an old core treats a call of the lookup `vars` differently. For an undefined value it fails even if nothing
+ * uses the result, or else takes the default.
+ */
 function failsAtOnce({ value, hasDefault }: LookedUp): boolean {
   return value === undefined ? !hasDefault : isKind(value, 'undefined');
 }
@@ -84,9 +89,12 @@ const makesTuples = /\b(?:items|dictsort|groupby|zip\w*|product|subelements|rege
 
 /** Whether the resulting text may include `omit` or a tuple, which an old core prints in another way. */
 function printsDifferently({ text, statements }: TemplateText, result: string): boolean {
-  const isJoined = statements.length > 1 || statements[0]?.type === 'for';
+  const joinsOutputs = statements.length > 1 || statements[0]?.type === 'for';
   if (result.includes('<<Omit>>')) return true;
-  return isJoined && (/\bomit\b/.test(text) || (makesTuples.test(text) && /\[['\d]/.test(result)));
+  // A tuple shows in our result as a list, such as `['a', 1]`.
+  return (
+    joinsOutputs && (/\bomit\b/.test(text) || (makesTuples.test(text) && /\[['\d]/.test(result)))
+  );
 }
 
 /**
@@ -103,12 +111,15 @@ function copiesWrittenValue({ scope, node }: Rendered): boolean {
  * as brackets that do not match.
  */
 function isLiteral(text: string, { isNative }: OldCore): boolean {
+  // Without `jinja2_native`, only a text that looks like a list, a map or a boolean is read as a literal.
   if (!isNative && !/^(?:[[{]|True$|False$)/.test(text)) return false;
   // The text without its strings and comments.
-  const rest = text.replace(/'(?:[^'\\]|\\.)*'?|"(?:[^"\\]|\\.)*"?|#.*/gs, ' ');
-  const words = rest.split(/[\s[\]{}(),:]+/).filter((word) => word !== '');
-  const isEnclosed = /^[[{(]/.test(rest) && /[\]}),]$/.test(rest.trimEnd());
-  const isBare = words.length > 0 && !/[:[{]/.test(rest);
+  const code = text.replace(/'(?:[^'\\]|\\.)*'?|"(?:[^"\\]|\\.)*"?|#.*/gs, ' ');
+  const words = code.split(/[\s[\]{}(),:]+/).filter((word) => word !== '');
+  // Such as `[1, 2]` or `{'a': 1}`.
+  const isEnclosed = /^[[{(]/.test(code) && /[\]}),]$/.test(code.trimEnd());
+  // Such as `True`, `80` or `1, 2`.
+  const isBare = words.length > 0 && !/[:[{]/.test(code);
   return (isEnclosed || isBare) && words.every((word) => literalWord.test(word));
 }
 

@@ -1,7 +1,7 @@
 /**
  * Finds out whether the result of an expression depends on an order that differs between runs of Ansible. There are two
  * such orders: that of a set filter, as in `a | union(b) | join`, and that of the hosts of nested groups, as in
- * `groups.all | first`.
+ * `groups.all | first`. Such a result gets a *note*: a sentence on why a real run may give another value.
  */
 import {
   partsOf,
@@ -30,7 +30,7 @@ export function findUnorderedGroup(note: ResultNote): UnorderedGroup | undefined
   return note.kind === 'order' ? note.group : undefined;
 }
 
-/** The notes on order that matter for the result of an expression. `notes` are those of all that it has read. */
+/** The notes on order that the result of an expression gets. `notes` are those of the values that it has read. */
 export function listOrderNotes(
   node: ExpressionNode,
   notes: readonly ResultNote[],
@@ -39,7 +39,7 @@ export function listOrderNotes(
   const ofGroups = notes.filter((note) => {
     const group = findUnorderedGroup(note);
     if (group === undefined) return false;
-    // If the expression does not read the group itself, one of its variables does.
+    // If the expression does not read the group itself, any of its variables may hold the hosts of the group.
     return readsGroup(node, group.name)
       ? dependsOnGroupOrder(node, group)
       : dependsOnOrder(node, (part) => (part.type === 'name' ? true : undefined));
@@ -70,10 +70,11 @@ export function dependsOnSetOrder(node: ExpressionNode, readsSet = false): boole
  */
 export function dependsOnGroupOrder(node: ExpressionNode, group?: UnorderedGroup): boolean {
   return dependsOnOrder(node, (part) => {
-    // The first hosts of a group may have fixed positions, so that `groups.web[0]` is always the same.
+    // The first `orderedHosts` hosts of a group have fixed positions, so `groups.web[0]` may always be the same.
     const position = findPickedHost(part)?.position ?? -1;
     if (position >= 0 && position < (group?.orderedHosts ?? 0)) return false;
     const read = readGroupName(part);
+    // A computed name, as in `groups[name]`, may be that of `group`.
     if (read !== undefined) return group === undefined || (read.name ?? group.name) === group.name;
     return part.type === 'name' ? part.name === 'groups' : undefined;
   });
@@ -100,11 +101,13 @@ function dependsOnOrder(
   const isMembershipTest =
     node.type === 'compare' && node.rest.every(({ operator }) => operator.endsWith('in'));
   const dropsOrder = isFilter(node, ignoresOrder) && parts.length === 1;
+  // `x in list`, `list is subset(…)` and `list | sort` give the same for any order of the list.
   if (isMembershipTest || node.type === 'test' || dropsOrder)
     return parts.some(dependsApartFromOrder);
   return isShuffled(node) ?? parts.some(depends);
 }
 
+/** Whether an expression reads `groups` under this name, or under a computed name. */
 function readsGroup(node: ExpressionNode, group: string): boolean {
   const read = readGroupName(node);
   return read === undefined

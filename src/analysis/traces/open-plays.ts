@@ -1,8 +1,14 @@
 /**
- * Joins an inventory with the plays of its project. Commands, rules and the editor ask the resulting `Plays` which plays
- * apply to a host, and what a host sees at a *step*, which is a task or the start of a play or role. The variables of
- * plays, roles and tasks become more *layers* (maps of variables) of a host, which `layers/play-view.ts` merges with those
- * of the inventory.
+ * Joins an inventory with the plays of its project. Commands, rules and the editor ask the resulting `Plays` which
+ * plays apply to a host, and which variables the host has in them:
+ *
+ *     const plays = openPlays(project, inventory, resolved);
+ *     plays.appliesTo(play, 'web1');                // `yes`, `no`, or `may` if only a run decides
+ *     const [step] = plays.listStarts('web1');      // a *step* is a task, or the start of a play or role
+ *     plays.view(step, [web1]);                     // web1 with the variables of the inventory and of the play
+ *
+ * The answers come from the *interpreter* in `../plays/`, which follows plays without running anything. To "run" a play
+ * means here to let the interpreter follow it.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
@@ -34,13 +40,16 @@ export interface Plays {
   readonly inventory: OpenInventory;
   /** Whether a map with its keys in another order is another value, as it is for a template. */
   readonly countsKeyOrder?: boolean;
-  /** For the questions in this folder. */
+  /** The interpreter behind the answers, for the other files in this folder. */
   interpreter(): Interpreter;
   /** The name that Ansible gets for a variable, which a typed inventory may spell differently. */
   nameInAnsible(key: string): string;
   /** The groups of a host in the inventory, without `all`. */
   listGroups(host: string): readonly string[];
-  /** Each place of a play in a playbook, or of all plays. Ask again after anything was decrypted. */
+  /**
+   * A *planned* play is a play at one place of a playbook, so a play that is imported twice has two. Lists those of one
+   * play, or of all plays. Ask again after anything was decrypted.
+   */
   listPlanned(play?: Play): readonly PlannedPlay[];
   /**
    * The plays in the order of their runs, assuming that only the readable files of the project set variables. Lists of
@@ -53,7 +62,10 @@ export interface Plays {
   appliesTo(play: Play, host: string): Verdict;
   /** The task that may have added the host to a group, up to the end of the play. */
   mayJoin(play: Play, host: string, group: string): Created | undefined;
-  /** The layers that the play adds at a step. Hosts and steps with the same layers get the same object. */
+  /**
+   * The *layers* (maps of variables) that the play, its roles and its tasks add to those of the inventory at a step.
+   * Hosts and steps with the same layers get the same object.
+   */
   listLayers(step: Step, host: string): ScopeLayers;
   /** The hosts as a step sees them. `request` replaces parts of what the play says. */
   view(
@@ -81,11 +93,15 @@ export function openProjectOf(
   );
 }
 
+/** The cache of `openPlays`. */
 const opened = oncePerObject((_project: Project) =>
   oncePerObject((_inventory: OpenInventory) => new WeakMap<ResolvedInventory, Plays>()),
 );
 
-/** `resolved` has the hosts that will be asked about. Views of the same hosts share their plays. */
+/**
+ * `resolved` has the hosts that will be asked about. If these already include `group_vars` and `host_vars`, its
+ * `listed` has them as `--list` prints them. Both forms get the same `Plays`.
+ */
 export function openPlays(
   project: Project,
   inventory: OpenInventory,
@@ -96,9 +112,7 @@ export function openPlays(
   );
 }
 
-/**
- * One interpreter with its plays. A *planned* play is a play at one place of a playbook, which is run when it is needed.
- */
+/** One interpreter with its planned plays, each of which is run when it is first needed. */
 interface Runs {
   readonly interpreter: Interpreter;
   readonly byPlay: ReadonlyMap<Play, readonly PlannedPlay[]>;
@@ -120,7 +134,10 @@ function planRuns(interpreter: Interpreter): Runs {
   };
 }
 
-/** Without `isShared`, each host computes everything itself, with the same answers. */
+/**
+ * Like `openPlays`, without its cache. Hosts that are alike share their results, unless `isShared` is false. The
+ * answers are the same either way.
+ */
 export function createPlays(
   project: Project,
   inventory: OpenInventory,
@@ -133,10 +150,10 @@ export function createPlays(
     const settings = inventory.readSettings(undefined);
     return planRuns(openInterpreter(project, { hosts, settings, isShared, takesVisible, flags }));
   };
-  // There are two kinds of interpreter. The usual one, under the key `false`, allows for files that cannot be read. Those
-  // of `takeVisible` ignore such files, and are kept under their flags, or under `true` without any.
-  const kept = new Map<RunFlags | boolean, Runs>();
-  const runs = (): Runs => memo(kept, false, () => open(false));
+  // There are two kinds of interpreter. The usual one, under the key `false`, allows for files that cannot be read.
+  // Those of `takeVisible` ignore such files, and are kept under their flags, or under `true` without any.
+  const runsByKind = new Map<RunFlags | boolean, Runs>();
+  const runs = (): Runs => memo(runsByKind, false, () => open(false));
   const plays: Plays = {
     project,
     inventory,
@@ -144,7 +161,7 @@ export function createPlays(
     nameInAnsible: (key) => variableName(key, resolved.inventory.ansible),
     listGroups: (host) => runs().interpreter.hosts.listGroups(host),
     listPlanned: (play) => (play ? (runs().byPlay.get(play) ?? []) : runs().all),
-    takeVisible: (flags) => memo(kept, flags ?? true, () => open(true, flags)),
+    takeVisible: (flags) => memo(runsByKind, flags ?? true, () => open(true, flags)),
     listStarts: (host) =>
       runs().interpreter.keep(plays, host, () =>
         listApplying(runs().all, host).map((planned) => startOf(planned.run(), host)),
@@ -157,6 +174,7 @@ export function createPlays(
         .find((join) => runs().interpreter.hosts.matcher().fits(join, group)),
     listLayers: (step, host) => listLayers(step, host, allNames),
     view(step, hosts, request) {
+      // The groups that each host has joined through `group_by` or `add_host`. `links` put such groups into parents.
       const joined = new Map(
         hosts.map(({ host: { name } }) => [name, findMembership(step, name).joined]),
       );
@@ -175,7 +193,8 @@ export function createPlays(
           await project.files.decrypt(openKeyring),
         ];
         if (!attempts.includes(true)) return result;
-        kept.clear();
+        // A file was decrypted, so the plays must be followed again.
+        runsByKind.clear();
       }
     },
   };
@@ -195,6 +214,7 @@ export function listApplying(
   planned: readonly PlannedPlay[],
   host: string,
 ): readonly PlannedPlay[] {
+  // `otherHost` stands for the hosts that the inventory lacks, which the index does not have.
   const possible = host === otherHost ? planned : indexOf(planned)(host);
   return possible.filter((play) => appliesTo(play, host) !== 'no');
 }
@@ -212,14 +232,15 @@ export function listHostsOfPlay(plays: Plays, play: Play): ReadonlySet<string> {
   );
 }
 
+/** The groups that tasks may have put a host into: up to the end of a play that may apply, or else up to its start. */
 function listJoins(planned: PlannedPlay, host: string): readonly Join[] {
   const isInside = appliesTo(planned, host) !== 'no';
   return (isInside ? planned.joinedAfter() : planned.open().run.joinedBefore)(host).joins;
 }
 
 /**
- * `places` are those of one play. It applies in a playbook if it does at any place there, and certainly only if it does in
- * every playbook.
+ * Whether a play applies to a host, judged from all its `places`. Within one playbook, one place that applies is
+ * enough. If the playbooks disagree, the answer is `may`.
  */
 function appliesInAll(places: readonly PlannedPlay[], host: string): Verdict {
   const [only] = places;
@@ -244,8 +265,8 @@ export function withLayers(plays: Plays, list: Plays['listLayers']): Plays {
 }
 
 /**
- * The same plays with only the layers of these variables. They parse only the files that can set them, and are wrong for
- * any other variable.
+ * The same plays with only the layers of these variables. They parse only the files that can set them, and are wrong
+ * for any other variable.
  */
 export function narrowTo(plays: Plays, names: readonly string[]): Plays {
   return withLayers(plays, (step, host) => listLayers(step, host, names));

@@ -1,9 +1,14 @@
 /**
- * Says from which places a task may get the value of a variable, in any play and for any host. `lint` needs this to judge
- * a condition only by the definitions that can win at its task.
+ * Says from which places a task may get the value of a variable, in any play and for any host. `lint` needs this to
+ * judge a condition only by the definitions that can win at its task:
  *
- * A *step* is the task at one place in the run of a play. Its values come from *layers*: maps of variables, which the
- * play puts `below` and `above` those of the inventory.
+ *     - hosts: web
+ *       vars: {backup: false}                    # can win, and hides `backup` in the inventory and in role defaults
+ *       tasks:
+ *         - {set_fact: {backup: true}, when: probe is changed}    # can win too, if the task runs
+ *         - {command: dump, when: backup}        # the task in question
+ *
+ * A *step* is the task at one place in the run of a play, and a `Viewpoint` is one host at one step.
  */
 import { dirname, relative, sep } from 'node:path';
 import type { Span } from '../../base/source/source.js';
@@ -25,7 +30,7 @@ import { lastOfEach } from '../../base/data/distinct.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 
 /**
- * The values that one host may have at one step, highest first. Only the last one can be certain. Two words stand for
+ * The values that one host may have at one step, highest first. Only the last one can be certain. Two strings stand for
  * values without a place:
  * - `inventory`: what the inventory may give a host that it does not list;
  * - `tasks`: what earlier tasks may have set, if no play runs the task and one had to be made up.
@@ -33,8 +38,8 @@ import { nodeAt } from '../../formats/yaml/look-up.js';
 export type Candidates = readonly (Span | 'inventory' | 'tasks')[];
 
 /**
- * The distinct lists for all hosts and steps. `owner` is a task, a block or the entry of a role. The result is empty if
- * nothing is known to run it.
+ * The distinct lists of candidates for the variable `name`, over all hosts and steps. `owner` is the task, block or
+ * entry of a role that has the condition. The result is empty if nothing is known to run `owner`.
  */
 export function listCandidates(
   project: Project,
@@ -54,33 +59,37 @@ export function listCandidates(
 
 /** Goes down the order of precedence, and ends at the first value that is certain. */
 function listPlaces(step: Step, host: string, name: string): Candidates {
+  // A layer is a map of variables. Those of the play rank `below` or `above` the inventory, each list lowest first.
   const { below, above } = listLayers(step, host, [name]).possible;
   const spans: Candidates[number][] = [];
-  // Adds the value of a layer, and says whether that hides all lower ones.
+  // Adds the value of a layer, and says whether it certainly hides all lower values. A layer with a `condition` only
+  // may apply. With `hidesLower` it does apply, and only its result is not known.
   const addValue = ({ vars, written = vars, condition, hidesLower }: PlayLayer): boolean => {
     const value = nodeAt(written, name);
     if (value !== undefined) spans.push(value);
     return value !== undefined && (condition === undefined || hidesLower === true);
   };
-  if (above.toReversed().some(addValue)) return spans;
+  for (const layer of above.toReversed()) if (addValue(layer)) return spans;
   const view = viewHost(step, host);
   const inInventory = view.get(name);
-  // The groups that the host only may join can beat its value in the inventory.
+  // The groups that the host only may join, as through `group_by`, can beat its value in the inventory.
   const joinable = view.viewJoinable();
   for (const layer of joinable ? listJoinable(joinable, name).toReversed() : []) addValue(layer);
   if (inInventory !== undefined) return [...spans, inInventory];
   // `otherHost` stands for the hosts that the inventory does not list.
   if (host === otherHost) spans.push('inventory');
-  below.toReversed().some(addValue);
+  for (const layer of below.toReversed()) if (addValue(layer)) break;
   return spans;
 }
 
-/** Of the steps of one task in a play, as in a role that is run many times, only so many are asked. */
+/** The limit for the steps of one task in one play, as in a role that runs often, and for the plays to run alone. */
 const maxSteps = 8;
 
 /**
- * The steps and hosts that get to `owner`. If no host does, its plays are run for any host. If that fails too, a play is
- * made up.
+ * The hosts and steps that get to `owner`, from the first of these attempts that gives any:
+ * 1. the plays that load its file, with their real hosts;
+ * 2. each of these plays alone, as if its `hosts` might select any host;
+ * 3. a made-up play that leads to the file.
  */
 function findViewpoints(
   project: Project,
@@ -88,12 +97,15 @@ function findViewpoints(
   owner: Node,
 ): readonly Viewpoint[] {
   const path = realFileOf(project, owner);
-  const users = listLoadingPlays(project, path);
+  const loadingPlays = listLoadingPlays(project, path);
   const interpreter = plays?.interpreter() ?? openWithoutInventory(project);
   const runAlone = (play: Play): PlayRun => runForAnyHost(interpreter, play);
   const attempts: readonly (() => readonly PlayRun[])[] = [
-    () => users.flatMap((play) => plays?.listPlanned(play).map((planned) => planned.run()) ?? []),
-    () => users.slice(0, maxSteps).map(runAlone),
+    () =>
+      loadingPlays.flatMap(
+        (play) => plays?.listPlanned(play).map((planned) => planned.run()) ?? [],
+      ),
+    () => loadingPlays.slice(0, maxSteps).map(runAlone),
     ...makeUpPlays(interpreter, owner, path).map((play) => () => [runAlone(play)]),
   ];
   const isOfOwner = ({ node, task }: Step): boolean =>
@@ -104,7 +116,7 @@ function findViewpoints(
     );
     const viewpoints = steps.flatMap((step) =>
       [...step.run.listHosts()].flatMap((host) =>
-        mayJudge(step, owner, host) ? { step, host } : [],
+        mayReachCondition(step, owner, host) ? { step, host } : [],
       ),
     );
     if (viewpoints.length > 0) return viewpoints;
@@ -112,15 +124,15 @@ function findViewpoints(
   return [];
 }
 
-/** Whether the host can get to the condition of `owner`, whatever that itself gives. */
-function mayJudge(step: Step, owner: Node, host: string): boolean {
-  const isOuter = ({ when }: Condition): boolean =>
+/** Whether the host can get as far as the condition of `owner`, whether that condition is then true or false. */
+function mayReachCondition(step: Step, owner: Node, host: string): boolean {
+  const isOutsideOwner = ({ when }: Condition): boolean =>
     when?.[0]?.source !== owner.source || when[0].start < owner.start;
-  // The `when` of `owner` and those inside it are replaced by conditions without a test, which only may hold. Dropping
-  // the task removes its own `when`.
+  // The `when` of `owner` and those inside it are replaced by conditions without a test, which only may hold.
   const conditions = step.scope.conditions.map((condition) =>
-    isOuter(condition) ? condition : { depth: condition.depth },
+    isOutsideOwner(condition) ? condition : { depth: condition.depth },
   );
+  // `findDoubts` is undefined if the host certainly skips the step. Without its `task`, the step has no own `when`.
   return (
     findDoubts({ ...step, task: undefined, scope: { ...step.scope, conditions } }, host) !==
     undefined
@@ -128,8 +140,8 @@ function mayJudge(step: Step, owner: Node, host: string): boolean {
 }
 
 /**
- * Plays that lead to a file of tasks. For a file in a role, one runs the role, and one runs it with this file as
- * `tasks_from`.
+ * Makes up plays of one task that lead to a file of tasks. A file outside roles is included. For a file in a role, one
+ * play imports the role, and another imports it with this file as `tasks_from`. `keep` caches the plays.
  */
 function makeUpPlays({ project, keep }: Interpreter, span: Span, path: string): readonly Play[] {
   const role = liesIn(project, path, 'tasks', 'handlers', 'meta')

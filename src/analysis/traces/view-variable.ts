@@ -1,6 +1,11 @@
 /**
- * Gives hosts all their *layers* (maps of variables, in the order of precedence) at a step of a play, for a question about
- * one or a few variables. Only the files that can set these variables are parsed, so the result is right for no other
+ * Lists the maps of variables (*layers*) from which a host may get one variable at a *step*, which is a task or the
+ * start of a play or role:
+ *
+ *     const [{ layers }] = viewVariable(plays, 'port').view(step, [web1]);
+ *     // lowest precedence first: the defaults of a role, `group_vars/web.yml`, the `vars` of the play
+ *
+ * Of the files of plays and roles, only those that can set the variable are parsed. So the result is right for no other
  * variable.
  */
 import { oncePerObject } from '../../base/data/memo.js';
@@ -18,7 +23,7 @@ interface VariableView {
   readonly host: ResolvedHost;
   /** The inventory that has this `host`. */
   readonly resolved: ResolvedInventory;
-  /** All that certainly apply, lowest first. If Ansible's own variable hides the value, that is the last. */
+  /** The layers that certainly apply, lowest first. If Ansible sets the variable itself, its layer is the last. */
   readonly layers: readonly Layer[];
   /** Those of them that the play, its roles and its tasks add. */
   readonly playLayers: readonly Layer[];
@@ -40,19 +45,19 @@ export interface VariableViewer {
  * again after anything was decrypted.
  */
 export function viewVariable(
-  whole: Plays,
+  fullPlays: Plays,
   key: string,
   adapt: (plays: Plays) => Plays = (plays) => plays,
 ): VariableViewer {
-  const name = whole.nameInAnsible(key);
-  const plays = adapt(narrowTo(whole, [name]));
+  const name = fullPlays.nameInAnsible(key);
+  const plays = adapt(narrowTo(fullPlays, [name]));
   const reservedName = mayBeHidden(name) ? name : undefined;
   return { name, plays, view: openView(plays, reservedName) };
 }
 
 /** One view for several variables, as Ansible spells them. It is not right for a name that Ansible sets itself. */
-export function viewVariables(whole: Plays, names: readonly string[]): VariableViewer['view'] {
-  return openView(narrowTo(whole, names));
+export function viewVariables(fullPlays: Plays, names: readonly string[]): VariableViewer['view'] {
+  return openView(narrowTo(fullPlays, names));
 }
 
 /**
@@ -60,36 +65,36 @@ export function viewVariables(whole: Plays, names: readonly string[]): VariableV
  * may hide the written ones. Views are cached first by the layers that the play adds, and then by `keyOfView`.
  */
 function openView(plays: Plays, reservedName?: string): VariableViewer['view'] {
-  const viewsWith = oncePerObject((_layers: ScopeLayers) => new Map<string, VariableView>());
+  const cacheFor = oncePerObject((_layers: ScopeLayers) => new Map<string, VariableView>());
   return (step, hosts) => {
-    const slots = hosts.map((host) => {
+    const requests = hosts.map((host) => {
       const hostName = host.host.name;
-      const layers = plays.listLayers(step, hostName);
-      return { host, layers, key: keyOfView(step, hostName, reservedName) };
+      const ofPlay = plays.listLayers(step, hostName);
+      return { host, ofPlay, key: keyOfView(step, hostName, reservedName) };
     });
-    const missing = slots.filter(({ layers, key }) => !viewsWith(layers).has(key));
+    const uncached = requests.filter(({ ofPlay, key }) => !cacheFor(ofPlay).has(key));
     // The hosts that have no view yet are resolved together.
-    if (missing.length > 0) {
+    if (uncached.length > 0) {
       const { value: resolved, diagnostics: warnings } = plays.view(
         step,
-        missing.map(({ host }) => host),
+        uncached.map(({ host }) => host),
       );
-      for (const [index, { host: listed, layers, key }] of missing.entries()) {
-        const host = resolved.hosts[index] ?? listed;
-        const written = layersAt(plays, step, host);
-        viewsWith(layers).set(key, {
+      for (const [index, { host: requestedHost, ofPlay, key }] of uncached.entries()) {
+        const host = resolved.hosts[index] ?? requestedHost;
+        const writtenLayers = layersAt(plays, step, host);
+        cacheFor(ofPlay).set(key, {
           host,
           resolved,
           layers:
             reservedName === undefined
-              ? written
-              : withOwnLayer(plays.inventory, written, reservedName, step),
-          playLayers: listCertain(layers),
+              ? writtenLayers
+              : withOwnLayer(plays.inventory, writtenLayers, reservedName, step),
+          playLayers: listCertain(ofPlay),
           warnings,
         });
       }
     }
-    return slots.flatMap(({ layers, key }) => viewsWith(layers).get(key) ?? []);
+    return requests.flatMap(({ ofPlay, key }) => cacheFor(ofPlay).get(key) ?? []);
   };
 }
 
@@ -107,4 +112,5 @@ function keyOfView(step: Step, host: string, reservedName: string | undefined): 
 
 const describeJoined = oncePerObject((joined: object) => JSON.stringify(joined));
 
+/** The layers that the play certainly adds: those that rank `below` the inventory, and then those `above` it. */
 const listCertain = oncePerObject(({ below, above }: ScopeLayers) => [...below, ...above]);

@@ -4,8 +4,8 @@
  * - The file has no *owner*: there is no group or host of its name, as for `group_vars/wbe.yml`.
  * - Ansible skips the file of an existing owner, such as `group_vars/web.ini`.
  *
- * A file without an owner gets only a hint if the owner may yet exist: if a task creates names that cannot be read, if a
- * dynamic inventory shares the folder, or if a file of Vagrant, Packer, Terraform or Molecule, or a comparison with
+ * A file without an owner gets only a hint if the owner may yet exist: if a task creates names that cannot be read, if
+ * a dynamic inventory shares the folder, or if a file of Vagrant, Packer, Terraform or Molecule, or a comparison with
  * `inventory_hostname`, mentions the name. A skipped file gets only a hint if a vars plugin may read it.
  * Loads late: only `lint`, `doctor` and `import` need it.
  */
@@ -43,6 +43,7 @@ interface UnusedSearch {
   readonly folder: VarsFolder;
 }
 
+/** The ending of a file that SOPS has encrypted, as in `web.sops.yml`. */
 const sopsEnding = /\.sops\.(?:ya?ml|json)$/;
 /** Endings that people give to variables files, and that are not part of a host's name. */
 const wrongEnding = /(?:\.(?:ya?ml|json|ini|toml|cfg|conf|vars|vault|enc|j2))+$/i;
@@ -64,22 +65,23 @@ function checkEntry(search: UnusedSearch, entry: string): readonly UnusedFile[] 
   const path = join(folder.path, entry);
   const paths = files.isFolder(path) ? files.listFiles(path) : [path];
   const withoutEndings = entry.replace(sopsEnding, '').replace(wrongEnding, '');
-  // The last label of a host's name looks like an extension.
+  // For a group, any further extension is dropped too. For a host it may be part of the name, as in `db.example.org`.
   const stem =
     folder.kind === 'group_vars' ? withoutEndings.replace(/\.[^.]*$/, '') : withoutEndings;
-  // The groups or hosts that the entry may be meant for. `findOwner` drops an extension that Ansible reads, and
-  // `findEntry` gives the entry that Ansible reads for a name.
-  const names = [entry, folder.findOwner(entry), withoutEndings, stem];
+  // The groups or hosts that the entry may be meant for. `findOwner` drops an extension that Ansible reads.
+  const possibleOwners = [entry, folder.findOwner(entry), withoutEndings, stem];
   const exists = (name: string): boolean =>
     owners[folder.kind].has(name) || (folder.kind === 'host_vars' && controllerNames.has(name));
-  const owner = names.find(exists);
+  const owner = possibleOwners.find(exists);
   if (owner === undefined) return checkOwnerless(search, entry, paths);
-  const read = new Set(names.filter(exists).flatMap((name) => folder.findFiles(name)));
-  // Of `web/` and `web.yml`, Ansible reads only one.
+  const loadedFiles = new Set(
+    possibleOwners.filter(exists).flatMap((name) => folder.findFiles(name)),
+  );
+  // Of `web/` and `web.yml`, Ansible reads only one, which `findEntry` gives.
   const isShadowed =
     [entry, folder.findOwner(entry)].includes(owner) && folder.findEntry(owner) !== entry;
   return paths
-    .filter((file) => !read.has(file) && !isNotForAnsible(file))
+    .filter((file) => !loadedFiles.has(file) && !isNotForAnsible(file))
     .flatMap((file) =>
       checkSkipped(search, file, isShadowed ? folder.findEntry(owner) : undefined),
     );
@@ -88,7 +90,7 @@ function checkEntry(search: UnusedSearch, entry: string): readonly UnusedFile[] 
 /**
  * Checks an entry whose group or host does not exist. `paths` are its files. Nothing is reported if it is certainly in
  * use: through a *reader*, which loads a file by its path, or a *provider*, which is a task that creates the owner or
- * another inventory that has it. If it only may be in use, that *doubt* makes the finding a hint.
+ * another inventory that has it. If the entry only may be in use, the finding is a hint that ends in "unless …".
  */
 function checkOwnerless(
   { use, folder, owners }: UnusedSearch,
@@ -96,7 +98,7 @@ function checkOwnerless(
   paths: readonly string[],
 ): readonly UnusedFile[] {
   const name = folder.findOwner(entry.replace(sopsEnding, ''));
-  const similar =
+  const meantOwner =
     findMisspelled(name, owners[folder.kind]) ??
     findMisspelled(name, use.listCreatedNames(folder.kind));
   const isForAnsible = (path: string): boolean =>
@@ -104,51 +106,54 @@ function checkOwnerless(
     (hasVarsExtension(folder, basename(path)) ||
       use.project.files.readIf(path, (text) => holdsVariables(text, true)) !== undefined);
   if (paths.length === 0) return [];
-  if (similar === undefined && (isNotForAnsible(entry) || !paths.some(isForAnsible))) return [];
+  // A README, a sample or a file without variables is reported only if its name looks like a misspelled owner.
+  if (meantOwner === undefined && (isNotForAnsible(entry) || !paths.some(isForAnsible))) return [];
   const readers = paths.flatMap((path) => use.findReader(path) ?? []);
   const providers = [use.findCreator(folder.kind, name), use.findInOthers(folder.path, name)];
   if ([...readers, ...providers].some((user) => user?.isCertain)) return [];
   const [reader] = readers;
-  if (reader !== undefined && similar === undefined) return [];
+  // Even an uncertain reader, such as a path with a template, excuses a name that is not misspelled.
+  if (reader !== undefined && meantOwner === undefined) return [];
   // A misspelled name, or a host in `group_vars`, is a mistake even if a provider may exist. Only an unread source or a
-  // reader can then give a doubt.
+  // reader can then lower the finding to a hint.
   const isMistake =
-    similar !== undefined || owners.group_vars.has(name) || owners.host_vars.has(name);
-  const findDoubt = (): string | undefined => {
+    meantOwner !== undefined || owners.group_vars.has(name) || owners.host_vars.has(name);
+  // Says how the entry may be in use after all, in words that follow "unless".
+  const findPossibleUse = (): string | undefined => {
     const unread = owners.findUnread?.(folder.kind, name);
     if (unread !== undefined) return `${unread} provides it`;
     if (!isMistake) return (providers.find(Boolean) ?? use.findExpectation(name))?.reason;
     return reader && (reader.span ? `${lineOf(reader.span)} loads it` : 'a link leads to it');
   };
-  const doubt = findDoubt();
+  const possibleUse = findPossibleUse();
   const span = fileStart(use.project.files.system, join(folder.path, entry));
   const kind = folder.kind === 'group_vars' ? 'group' : 'host';
   const message =
-    doubt === undefined
+    possibleUse === undefined
       ? `\`${span.source.name}\` is unused: there is no ${kind} \`${name}\`, so no host gets its values`
-      : `\`${span.source.name}\` may be unused: there is no ${kind} \`${name}\`, unless ${doubt}`;
-  const help = adviseOwner(name, kind, similar, owners);
+      : `\`${span.source.name}\` may be unused: there is no ${kind} \`${name}\`, unless ${possibleUse}`;
+  const help = adviseOwner(name, kind, meantOwner, owners);
+  // `forGate` has the wording for output that must name no host.
   const forGate = {
-    // The same cause for output that must name no host.
     cause: `No host gets the values of this file, because no ${kind} has its name.`,
   };
   const finding = {
     ...diagnostic('import/unused-vars-file', span, message, { help, forGate }),
     owner: name,
   };
-  return [doubt === undefined ? finding : { ...finding, severity: 'hint' }];
+  return [possibleUse === undefined ? finding : { ...finding, severity: 'hint' }];
 }
 
 function adviseOwner(
   name: string,
   kind: 'group' | 'host',
-  similar: string | undefined,
+  meantOwner: string | undefined,
   owners: OwnerNames,
 ): string {
   const otherKind = kind === 'group' ? 'host' : 'group';
   if (owners[`${otherKind}_vars`].has(name))
     return `\`${name}\` is a ${otherKind}, whose variables belong in \`${otherKind}_vars\``;
-  if (similar !== undefined) return didYouMean(similar);
+  if (meantOwner !== undefined) return didYouMean(meantOwner);
   return owners.isTyped === true
     ? `add the ${kind}, or rename the file`
     : `add the ${kind}, rename the file, or remove it`;
@@ -223,7 +228,11 @@ function explainName(path: string, folder: VarsFolder): Skip {
       };
 }
 
-/** Whether the first line with content looks like variables. Keys, certificates and templates are kept in these folders too. */
+/**
+ * Whether the first line with content looks like variables, and not like the keys, certificates and templates that are
+ * kept in these folders too. `port: 80` and the start of a JSON object always count. A vault, `port=80` and
+ * `[web:vars]` count only with `isNamedLikeVariables`.
+ */
 function holdsVariables(text: string, isNamedLikeVariables: boolean): boolean {
   const first = /^(?!---|#)\S.*/m.exec(text)?.[0] ?? '';
   return (

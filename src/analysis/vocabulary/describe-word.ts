@@ -1,8 +1,11 @@
 /**
- * Words the message and the advice for a module, filter, test, argument or choice that ansible-core does not have:
+ * Gives the message and the advice for a *wrong word*: a module, filter, test, argument or choice that ansible-core
+ * does not have.
  *
  *     `file` has no argument `onwer`
  *     did you mean `owner`?
+ *
+ * The `history` of a word is `removed` if only an older ansible-core has it, and `later` if only a newer one does.
  */
 import { didYouMean } from '../../base/text/suggest.js';
 import { isTaskKeyword } from '../playbooks/keywords.js';
@@ -24,6 +27,7 @@ export function stateWrongWord(
       ? `\`${wrong.module}\` ${lacks} argument \`${word}\``
       : `\`${wrong.module}\` has no such argument`;
   if (wrong.kind === 'choice') {
+    // `_raw_params` is a value without a key, as in `meta: noop`.
     const place =
       wrong.argument === '_raw_params'
         ? `\`${wrong.module}\``
@@ -37,6 +41,7 @@ export function stateWrongWord(
   return `${history ? 'this ansible-core' : 'Ansible'} ${lacks} ${wrong.kind} \`${word}\``;
 }
 
+/** The advice. `intended` is the word that was probably meant, or that has replaced a removed word. */
 export function adviseOnWord(wrong: WrongWord): string {
   const { intended, history } = wrong;
   if (history === 'later') return 'it needs a newer ansible-core than the installed one';

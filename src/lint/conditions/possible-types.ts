@@ -1,7 +1,11 @@
 /**
- * The types that an expression may give, with as much detail as the rule for conditions needs. An expression has a list
- * of them, since a variable may be set in several places. The file also has the types of registered results and of
- * Ansible's own variables.
+ * Describes the types that an expression may give, for the rule that finds conditions which give no boolean. Since
+ * 2.19, ansible-core rejects these. An expression has a list of types, since a variable may be set in several places:
+ *
+ *     backup: false    # in the defaults of a role
+ *     backup: "no"     # in `group_vars`; so `when: backup` may give a `boolean`, or a `text` that counts as true
+ *
+ * The file also has the types of registered results and of Ansible's own variables.
  */
 import { isSetOnTop } from '../../ansible/layers/own-names.js';
 import type { Span } from '../../base/source/source.js';
@@ -19,7 +23,10 @@ export interface PossibleType {
   readonly from?:
     | { readonly name: string; readonly span: Span; readonly isDefault: boolean }
     | undefined;
-  /** Why it is true by mistake: it is quoted in the condition, a word such as `no`, or an expression without `{{ }}`. */
+  /**
+   * Why a text counts as true by mistake: it is `quoted` in the condition, it is a `false-word` such as `no`, or it is
+   * an `expression` that lacks its `{{ }}`.
+   */
   readonly mistake?: 'quoted' | 'false-word' | 'expression' | undefined;
   /** True for the whole result of a task. */
   readonly isResult?: boolean;
@@ -47,7 +54,9 @@ export function isBroken({ type }: PossibleType): boolean {
   return type !== 'boolean' && type !== 'undefined' && type !== 'unknown';
 }
 
+/** The type of a written text, with the mistake that it may be. */
 export function ofText(text: string): PossibleType {
+  // Matches a spelling of a boolean. Only a spelling of false is captured.
   const flag = /^(?:(false|no|off)|true|yes|on)$/i.exec(text.trim());
   // Such as `a == b`, `a is defined` and `a | bool`, in a value that lacks its `{{ }}`.
   const isCode = /\w [=!]= \S|\w is (?:not )?defined\b|\| ?bool\b/.test(text);
@@ -55,7 +64,7 @@ export function ofText(text: string): PossibleType {
   return { type: 'text', isTrue: text !== '', isFlag: flag !== null, ...(mistake && { mistake }) };
 }
 
-/** What `possibles` hold under a key, or under any key. */
+/** The types of `x[key]`, if `x` has the types `possibles`. Without a key, those of any item of `x`. */
 export function lookInto(
   possibles: readonly PossibleType[],
   key?: string,
@@ -87,7 +96,7 @@ export function typeTable(
   return (name = '') => types.get(name);
 }
 
-const ofResult = typeTable({
+const typeOfResultKey = typeTable({
   text: 'stdout stderr content',
   list: 'files',
   number: 'rc matched',
@@ -103,11 +112,11 @@ export const registered: PossibleType = {
   at(key) {
     if (key === 'results') return [{ type: 'list', at: () => [registered] }];
     if (key?.endsWith('_lines') === true) return [{ type: 'list', at: () => [{ type: 'text' }] }];
-    return ofResult(key) ?? unknown;
+    return typeOfResultKey(key) ?? unknown;
   },
 };
 
-const ofAnsible = typeTable({
+const typeOfAnsibleVariable = typeTable({
   text: 'inventory_hostname inventory_hostname_short ansible_limit',
   list: 'group_names play_hosts ansible_play_hosts ansible_play_hosts_all ansible_play_batch',
   number: 'ansible_verbosity',
@@ -118,6 +127,6 @@ const ofAnsible = typeTable({
 export function findOwnType(name: string): readonly PossibleType[] | undefined {
   if (name === 'groups') return [{ type: 'map', at: () => [{ type: 'list' }] }];
   if (name === 'ansible_env') return [{ type: 'map', at: () => [{ type: 'text' }] }];
-  const isOwn = isSetOnTop(name, 'task') || /^(?:ansible_|omit$)/.test(name);
-  return ofAnsible(name) ?? (isOwn ? unknown : undefined);
+  const isSetByAnsible = isSetOnTop(name, 'task') || /^(?:ansible_|omit$)/.test(name);
+  return typeOfAnsibleVariable(name) ?? (isSetByAnsible ? unknown : undefined);
 }

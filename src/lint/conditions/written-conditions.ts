@@ -29,7 +29,10 @@ export interface Conditions {
 
 const keywords = ['when', ...resultKeywords];
 
-/** The files that may have plays, tasks or the dependencies of a role. Those of another project count only if a play loads them. */
+/**
+ * The files that may have plays, tasks or the dependencies of a role. The files of another project, which has its own
+ * `ansible.cfg`, count only if a play loads them.
+ */
 export const listTaskSources = oncePerObject((project: Project): readonly Source[] => {
   const { files } = project;
   const isOfOtherProject = createProjectTest(project);
@@ -44,15 +47,20 @@ export const listTaskSources = oncePerObject((project: Project): readonly Source
   );
 });
 
-/** Returns a test for the folders whose nearest `ansible.cfg` is that of another project. A role may have one for its own tests. */
+/** Returns a test for the folders whose nearest `ansible.cfg` is that of another project. */
 function createProjectTest({ files, root }: Project): (folder: string) => boolean {
-  const home = findHome(files.all.config());
+  const ownConfigFolder = findHome(files.all.config());
   const isOfOtherProject = oncePerKey((folder): boolean => {
-    if (home === undefined || !isWithin(root, folder) || files.realPath(home) === folder)
+    if (
+      ownConfigFolder === undefined ||
+      !isWithin(root, folder) ||
+      files.realPath(ownConfigFolder) === folder
+    )
       return false;
-    const isProject =
+    // A role may have an `ansible.cfg` for its own tests, which does not make it a project.
+    const startsProject =
       files.isFile(join(folder, 'ansible.cfg')) && basename(dirname(folder)) !== 'roles';
-    return isProject || (folder !== root && isOfOtherProject(dirname(folder)));
+    return startsProject || (folder !== root && isOfOtherProject(dirname(folder)));
   });
   return isOfOtherProject;
 }
@@ -69,6 +77,7 @@ export function startsWithItem(text: string): boolean {
   return ['-', '['].includes(/^[ \t]*(?!---|[#%\s])(.)/m.exec(text)?.[1] ?? '');
 }
 
+/** All conditions in the project. */
 export const listConditions = oncePerObject((project: Project): readonly Conditions[] =>
   parseTaskSources(project, mayHaveCondition).flatMap(listInFile),
 );
@@ -82,11 +91,12 @@ export function parseTaskSources(project: Project, test?: TextTest): readonly No
   return listTaskSources(project).flatMap((source) => {
     const { root } = project.files.parseIf(source.path, test);
     if (root === undefined) return [];
-    const isCode =
+    // Other lists are data, unless a play loads them as tasks.
+    const hasPlaysOrTasks =
       liesIn(project, source.path, 'tasks', 'handlers', 'meta') ||
       looksLikeTasks(root) ||
       findDirectUse(project, source.path)?.kind === 'tasks';
-    return isCode ? root : [];
+    return hasPlaysOrTasks ? root : [];
   });
 }
 
@@ -104,7 +114,7 @@ function looksLikeTasks(root: Node): boolean {
   );
 }
 
-/** The files of tasks that cannot be read. */
+/** The files of tasks, handlers and metadata that cannot be read, each as a `Gap` that says why. */
 export function listUnreadTasks(project: Project): readonly Gap[] {
   return listTaskSources(project).flatMap(
     ({ path }) => (isOfRole(project, path) ? project.files.parseIf(path).gap : undefined) ?? [],
@@ -115,7 +125,9 @@ function mayHaveCondition(text: string): boolean {
   return /(?:when|until|that)["']? *[:=]/.test(text);
 }
 
-/** The conditions of the tasks, of their blocks, and of the entries in `roles` or, in `meta/main.yml`, `dependencies`. */
+/**
+ * The conditions of the tasks, of their blocks, and of the entries in `roles` or, in `meta/main.yml`, `dependencies`.
+ */
 function listInTasks(root: Node, { play, tasks }: WrittenTasks): readonly Conditions[] {
   const outer = play ? [play] : [];
   const roles = play ? nodeAt(play, 'roles') : nodeAt(root, 'dependencies');

@@ -3,9 +3,9 @@
  *
  *     hosts: webserver    # the inventory has `webservers`
  *
- * Optional groups are common, so a name in a play needs a second sign of a mistake: a variables file for it, or a twin
- * in the inventory. A twin is a name that is one edit away. If another environment has the name, or if it has only two
- * characters, the twin must be one that nothing uses.
+ * Optional groups are common, so a name in a play needs a second sign of a mistake: a variables file for it, or a
+ * *twin*, which is a name in the inventory that is one edit away. If another environment has the unmatched name, or if
+ * that name has only two characters, only a twin that nothing uses counts.
  */
 import { join } from 'node:path';
 import type { VarsUse } from '../../analysis/vars-use/vars-use.js';
@@ -29,6 +29,7 @@ import { oncePerRun } from './caches.js';
 import { hintIf } from './shape-findings.js';
 import { firstOfEach } from '../../base/data/distinct.js';
 
+/** `group_vars` stands for a group, and `host_vars` for a host. */
 type Kind = VarsFolder['kind'];
 /** The names of the groups and of the hosts of the inventory, under the folder that has their variables files. */
 type Owners = Readonly<Record<Kind, ReadonlySet<string>>>;
@@ -41,9 +42,9 @@ const listOwners = oncePerObject(({ inventory }: LintedHosts): Owners => ({
 /** The names that the inventory lacks, and the findings for those that have a twin. Several rules share them. */
 const analyseNames = oncePerRun((files: LintedFiles, hosts: LintedHosts) => {
   const unmatched = listUnmatched(files, hosts);
-  // `VarsUse` looks for reasons why a variables file may be needed, and usually accepts a play that names its group. For
-  // an unmatched name that play may have the mistake, so only a tool such as Vagrant, or a task that creates the name in
-  // time for the plays, counts as a reason.
+  // `VarsUse` looks for reasons why a variables file may be needed. For an unmatched name, two of its searches are
+  // narrowed. A play that names the group is no reason, since that play may have the mistake: only a tool such as
+  // Vagrant is (`findProvisioner`). And a task that computes names counts only if it can run before such a play.
   const use: VarsUse = {
     ...files.use,
     findExpectation: (name) =>
@@ -65,8 +66,8 @@ export function isMissingEverywhere(
   group: string,
 ): boolean {
   if (isGroup(hosts, group)) return false;
-  const { unread, doubt } = findSupply(files.use, hosts, group, ['group_vars']);
-  return unread === undefined && doubt === undefined;
+  const { byUnreadSource, byOtherProvider } = findSupply(files.use, hosts, group, ['group_vars']);
+  return byUnreadSource === undefined && byOtherProvider === undefined;
 }
 
 function isGroup(hosts: LintedHosts, name: string): boolean {
@@ -75,7 +76,7 @@ function isGroup(hosts: LintedHosts, name: string): boolean {
 
 /**
  * Reports the misspelled names, and the files in `group_vars` and `host_vars` that belong to no group or host. Where
- * both are about one name, one finding explains the other.
+ * both are about one name, one finding makes the other needless (`explainedBy`).
  */
 export function findUnmatchedNames(files: LintedFiles, hosts: LintedHosts): readonly Foldable[] {
   const { unmatched, use, misspelled } = analyseNames(files, hosts);
@@ -86,17 +87,19 @@ export function findUnmatchedNames(files: LintedFiles, hosts: LintedHosts): read
   const byOwner = groupedBy(unusedFiles, ({ owner }) => owner);
   const fileFindings = unusedFiles.map(({ owner = '', ...finding }): Foldable => {
     const targets = unmatched.get(owner);
-    const slip = misspelled.get(owner);
+    const misspelling = misspelled.get(owner);
     if (targets === undefined) return { diagnostic: finding };
+    // The project names this owner too. The finding points at those places, and the owner's files are printed as one.
     const describe = (names: readonly string[]): string =>
       `${someNames(names)} are for \`${owner}\`, which the inventory lacks`;
     return {
       diagnostic: {
         ...finding,
-        ...(slip?.help && { help: slip.help }),
+        ...(misspelling?.help && { help: misspelling.help }),
         related: relateTargets(targets),
       },
-      explainedBy: slip?.severity === 'warning' && finding.severity === 'hint' ? [slip] : [],
+      explainedBy:
+        misspelling?.severity === 'warning' && finding.severity === 'hint' ? [misspelling] : [],
       fold: { key: owner, name: finding.span.source.name, describe },
     };
   });
@@ -124,10 +127,11 @@ function listUnmatched(
   hosts: LintedHosts,
 ): ReadonlyMap<string, readonly [NamedTarget, ...NamedTarget[]]> {
   const owners = listOwners(hosts);
-  const written = new Set([...sources, ...listLayers().map(({ vars }) => vars.source)]);
+  const inventoryFiles = new Set([...sources, ...listLayers().map(({ vars }) => vars.source)]);
+  // Any name that is no group is unmatched, except the name of a host, or `localhost`, in the pattern of a play.
   const targets = listNamedTargets(
     use.project,
-    [...written],
+    [...inventoryFiles],
     (name) => !isGroup(hosts, name),
   ).filter(
     ({ name, how }) =>
@@ -153,7 +157,7 @@ function findMisspelled(
     const kinds = listKinds(targets);
     // Ansible and `constructed` replace characters such as `-` in the name of a group.
     const renamed = [safeName(name), constructedGroup(name)];
-    // A twin in the same pattern, as in `web:webs`, shows that both names are meant.
+    // A twin in the same pattern (`isBeside`), as in `web:webs`, shows that both names are meant.
     const candidates = [...renamed, ...(twins.get(name) ?? [])].filter(
       (twin) =>
         twin !== 'all' &&
@@ -162,17 +166,18 @@ function findMisspelled(
     );
     if (candidates.length === 0) continue;
     const supply = findSupply(files.use, hosts, name, kinds);
-    // A twin that nothing uses is the strongest sign of a mistake. With such a twin, the name is reported even if it may
-    // be meant, and only an unread source can lower the finding to a hint.
+    // A twin that nothing uses is the strongest sign of a mistake. With such a twin, the name is reported even if it
+    // may be meant, and only an unread source can lower the finding to a hint.
     const unusedTwin = candidates.find((twin) => !isInUse(twin));
     const mayBeMeant = supply.isElsewhere || name.length < minLength;
     const twin = unusedTwin ?? (mayBeMeant ? undefined : candidates[0]);
     if (twin === undefined || supply.isCreated) continue;
-    const doubt = supply.unread ?? (unusedTwin === undefined ? supply.doubt : undefined);
+    const possibleSupply =
+      supply.byUnreadSource ?? (unusedTwin === undefined ? supply.byOtherProvider : undefined);
     // In a typed inventory, the play may have used the name of a tag, whose group is spelled differently.
     const isRenamed = hosts.inventory.loaded?.inventory.tags.has(name) === true;
     const help = isRenamed ? `the tag \`${name}\` becomes the group \`${twin}\`` : didYouMean(twin);
-    findings.set(name, report(targets, help, doubt));
+    findings.set(name, report(targets, help, possibleSupply));
   }
   return findings;
 }
@@ -190,10 +195,10 @@ interface Supply {
   readonly isCreated: boolean;
   /** True if another environment has it. */
   readonly isElsewhere: boolean;
-  /** Set if a source of this inventory that was not read may have it. */
-  readonly unread: string | undefined;
-  /** Why a task, another environment or another tool may provide it, in words that follow "unless". */
-  readonly doubt: string | undefined;
+  /** Says which unread source of this inventory may provide it, in words that follow "unless". */
+  readonly byUnreadSource: string | undefined;
+  /** Says the same of a task, another environment or another tool. */
+  readonly byOtherProvider: string | undefined;
 }
 
 function findSupply(
@@ -204,13 +209,15 @@ function findSupply(
 ): Supply {
   const folder = use.project.plays[0]?.folder.path ?? use.project.root;
   const creators = kinds.flatMap((kind) => use.findCreator(kind, name) ?? []);
-  const others = kinds.flatMap((kind) => use.findInOthers(join(folder, kind), name) ?? []);
+  const inOtherInventories = kinds.flatMap(
+    (kind) => use.findInOthers(join(folder, kind), name) ?? [],
+  );
   const [unread] = kinds.flatMap((kind) => hosts.findUnread(kind, name) ?? []);
   return {
     isCreated: creators.some(({ isCertain }) => isCertain),
-    isElsewhere: others.some(({ isCertain }) => isCertain),
-    unread: unread && `${unread} provides it`,
-    doubt: (creators[0] ?? others[0] ?? use.findProvisioner(name))?.reason,
+    isElsewhere: inOtherInventories.some(({ isCertain }) => isCertain),
+    byUnreadSource: unread && `${unread} provides it`,
+    byOtherProvider: (creators[0] ?? inOtherInventories[0] ?? use.findProvisioner(name))?.reason,
   };
 }
 
@@ -245,17 +252,20 @@ function relateTargets(targets: readonly NamedTarget[], skipped = 0): Diagnostic
     .map(({ span, name }) => ({ span, message: `\`${name}\` is expected here` }));
 }
 
+/** `possibleSupply` says what may provide the name after all, and makes the finding a hint. */
 function report(
   targets: readonly [NamedTarget, ...NamedTarget[]],
   help: string,
-  doubt: string | undefined,
+  possibleSupply: string | undefined,
 ): Diagnostic {
   const [{ name, how, span }] = targets;
   const fact = `there is no ${how === 'pattern' ? 'group or host' : 'group'} \`${name}\``;
-  const message = doubt ? `${fact}, unless ${doubt}` : `${fact}, so ${consequences[how]}`;
+  const message = possibleSupply
+    ? `${fact}, unless ${possibleSupply}`
+    : `${fact}, so ${consequences[how]}`;
   const finding = diagnostic('lint/unmatched-name', span, message, {
     help,
     related: relateTargets(targets, 1),
   });
-  return hintIf(doubt !== undefined, finding);
+  return hintIf(possibleSupply !== undefined, finding);
 }

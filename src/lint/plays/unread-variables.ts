@@ -1,9 +1,10 @@
 /**
  * Finds the variables of the inventory that nothing reads, if there is a sign that something should:
  *
- * - The name has the prefix of an installed role, as `nginx_wokers` has. Such a name is usually misspelled, or the role
- *   has renamed it. A name that starts with that of a group or of a missing role does not count.
- * - A name that is one edit away is read (`misspelled-variables.ts`).
+ * - The name has the prefix of an installed role's defaults, as `nginx_wokers` has if these start with `nginx_`. Such a
+ *   name is usually misspelled, or the role has renamed it. A name that starts with that of a group or of a missing
+ *   role does not count.
+ * - Something reads a name that is one edit away, such as `db_host` beside `db_hots` (`misspelled-variables.ts`).
  *
  * Reads through `hostvars` or a computed name count as reads. A missing role may read anything, so on its hosts the
  * finding is a hint, unless `unset-reads.ts` finds the name that was meant.
@@ -50,7 +51,7 @@ export function findUnreadVariables(
   ];
   const groupNames = new Set(groups.map((name) => name.replaceAll('-', '_')));
   const isUnread = unreadTester(files);
-  const byPrefix = groupedBy(
+  const rolesByPrefix = groupedBy(
     listRoles(project).installed.map((role): RoleNames => ({
       role,
       defaults: readDefaults(project, role).map(({ key }) => key),
@@ -59,39 +60,42 @@ export function findUnreadVariables(
   );
   // Whether a host with the variable may run a role that is not installed.
   const missingRoleMayRead = missingReaderTester(project, hosts);
-  const mayHavePrefix = (name: string): boolean =>
+  const mayBelongToRole = (name: string): boolean =>
     name.includes('_') && !isOfMissingRole(project, name) && !startsWithGroup(name, groupNames);
-  const findRoles = ({ name }: Variable): RolesOfPrefix | undefined =>
-    mayHavePrefix(name) ? byPrefix.get(firstWord(name)) : undefined;
+  const findRolesWithPrefix = ({ name }: Variable): RolesOfPrefix | undefined =>
+    mayBelongToRole(name) ? rolesByPrefix.get(firstWord(name)) : undefined;
   // There are three searches. The first is for the variables that have the prefix of the defaults of a role.
-  const withPrefix = variables.flatMap((variable) => {
-    const roles = findRoles(variable);
+  const prefixFindings = variables.flatMap((variable) => {
+    const roles = findRolesWithPrefix(variable);
     if (roles === undefined || !isUnread(variable)) return [];
     // A similar name that an installed role reads, and that nothing sets.
     const meant = openUnsetReads(files).findSimilar(variable.name);
     const mayBeRead = meant === undefined && missingRoleMayRead(variable);
     const finding = meant
       ? reportMeant(variable, meant, missingRoleMayRead(variable))
-      : report(variable, roles, mayBeRead);
-    // Without an inventory, any name may start with that of a group.
+      : reportPrefixed(variable, roles, mayBeRead);
+    // Without an inventory the groups are not known, and the prefix may be the name of one. That gives only a hint.
     return { ...finding, diagnostic: hintIf(hosts === undefined || mayBeRead, finding.diagnostic) };
   });
   // The second is for the other variables, if a name that is one edit away is read.
-  const lacksPrefix = (variable: Variable): boolean => findRoles(variable) === undefined;
-  const misspelled = findMisspelled(files, hosts, variables, lacksPrefix);
-  const reported = new Set(misspelled.map((finding) => keyOfSpan(finding.diagnostic.span)));
-  // The third is for a role with too few defaults to show a prefix. The first word of its name is likely to be one.
+  const lacksPrefix = (variable: Variable): boolean => findRolesWithPrefix(variable) === undefined;
+  const spellingFindings = findMisspelled(files, hosts, variables, lacksPrefix);
+  const reportedPlaces = new Set(
+    spellingFindings.map((finding) => keyOfSpan(finding.diagnostic.span)),
+  );
+  // The third is for a role with too few defaults to show a prefix. The first word of the role's name then serves as
+  // its prefix, but a variable is reported only together with the name that was meant.
   const roleWords = new Set(listRoles(project).installed.map(({ name }) => firstWord(name)));
-  const namedAfterRole = variables.flatMap((variable) => {
+  const roleNameFindings = variables.flatMap((variable) => {
     const { name, entry } = variable;
     const word = firstWord(name);
-    if (!roleWords.has(word) || byPrefix.has(word) || !mayHavePrefix(name)) return [];
-    if (hosts === undefined || reported.has(keyOfSpan(entry))) return [];
+    if (!roleWords.has(word) || rolesByPrefix.has(word) || !mayBelongToRole(name)) return [];
+    if (hosts === undefined || reportedPlaces.has(keyOfSpan(entry))) return [];
     const meant = isUnread(variable) && openUnsetReads(files).findSimilar(name);
     return meant ? reportMeant(variable, meant, missingRoleMayRead(variable)) : [];
   });
-  // The findings about the same two names become one.
-  return joinPairs(files, [...withPrefix, ...misspelled, ...namedAfterRole]);
+  // A finding may have a `pair`: the unread name and the meant one. The findings with the same pair become one.
+  return joinPairs(files, [...prefixFindings, ...spellingFindings, ...roleNameFindings]);
 }
 
 function firstWord(name: string): string {
@@ -142,22 +146,23 @@ const indexEndings = oncePerObject((roles: RolesOfPrefix): ReadonlyMap<string, R
 });
 
 /** Reports a variable that has the prefix of `roles`, and suggests the most similar of their defaults. */
-function report(
+function reportPrefixed(
   { name, entry }: Variable,
   roles: RolesOfPrefix,
   mayBeRead: boolean,
 ): UnreadFinding {
   const prefix = `${firstWord(name)}_`;
-  const owners = indexEndings(roles);
-  const ending = nearest(name.slice(prefix.length), owners);
+  const roleByEnding = indexEndings(roles);
+  const ending = nearest(name.slice(prefix.length), roleByEnding);
   const similar = ending && prefix + ending;
-  const owner = owners.get(ending ?? '') ?? roles[0].role;
+  const owner = roleByEnding.get(ending ?? '') ?? roles[0].role;
   const describe = (names: readonly string[]): string =>
     `nothing reads ${someNames(names)}, although ${agreeing(names, 'it is', 'they are')} named like the variables of the role \`${owner.name}\`${mayBeRead ? '; a role that is not installed may' : ''}`;
   const help =
     similar === undefined
       ? "compare with the role's defaults, then rename or remove"
       : didYouMean(similar);
+  // Findings with the same key are printed as one, with the message of `describe`.
   const key = [entry.source.path, owner.path, similar, mayBeRead].join('\n');
   const finding = diagnostic('lint/unread-variable', entry, describe([name]), { help });
   const pair = similar === undefined ? undefined : { unread: name, meant: similar, mayBeRead };

@@ -1,7 +1,11 @@
 /**
- * Finds a source of the inventory that `lint` has not read, such as `aws_ec2.yml`, and that could prove a finding about
- * precedence wrong. Such a finding becomes a hint. A source that cannot affect the groups, hosts or variable of the finding
+ * Finds a source of the inventory that `lint` has not read, and that could prove a finding about precedence wrong. Such
+ * a finding becomes a hint. A value in `group_vars/web.yml` may lose on all known hosts of `web`, for example, while
+ * `aws_ec2.yml` adds hosts on which it wins. A source that cannot affect the groups, hosts or variable of the finding
  * does not count.
+ *
+ * `source.mayProvide('group_vars', name)` asks whether the source may define that group or add hosts to it. With
+ * `'host_vars'` it asks about a host.
  */
 import type { VarsUse } from '../../analysis/vars-use/vars-use.js';
 import type { GroupRelations } from '../../analysis/vars-use/other-uses.js';
@@ -19,7 +23,10 @@ import type { Override } from './overrides.js';
 interface Doubts {
   /** A source that may provide this host, or add hosts to this group. */
   ofMembers(kind: VarsKind, name: string): string | undefined;
-  /** A source that may change the order of the two groups, or give the hosts a third value. */
+  /**
+   * In an override, the value `high` beats the value `low` on some hosts. Finds a source that may change the order of
+   * their two groups, or give the hosts a third value.
+   */
   ofWinner(override: Override): string | undefined;
 }
 
@@ -39,10 +46,10 @@ export function openDoubts(
     () => new Map(inventory.listGroups().map((group) => [group.name, group.children])),
   );
   const parents = once(() => findParents(inventory.listGroups()));
-  const listAbove = oncePerKey((group): ReadonlySet<string> =>
+  const listWithAncestors = oncePerKey((group): ReadonlySet<string> =>
     reachableFrom([group], (name) => parents().get(name)),
   );
-  // Maps each variable to the groups that set it.
+  // Maps each variable to the groups that set it, apart from `all`.
   const setters = once(() =>
     groupedBy(
       [...files.listLayers(), ...listAllGroupLayers(inventory)]
@@ -68,15 +75,18 @@ export function openDoubts(
       const variable = high.entry.key;
       // The two groups, and all that contain them.
       const listInvolved = once(() =>
-        [high, low].flatMap(({ layer }) => [...listAbove(layer.name ?? 'all')]),
+        [high, low].flatMap(({ layer }) => [...listWithAncestors(layer.name ?? 'all')]),
       );
+      // Ansible ranks groups by their depth, which changes if a source puts one of them into another group.
       const mayChangeDepths = (source: UnreadSource): boolean =>
         source.mayNest &&
         listInvolved().some((name) => name !== 'all' && source.mayProvide('group_vars', name));
+      // The hosts may join another group that sets the variable too.
       const mayAddToThirdGroup = (source: UnreadSource): boolean =>
         (setters().get(variable) ?? []).some(
           ({ name }) => !listInvolved().includes(name) && mayFill(source, name),
         );
+      // The source may also set the variable itself (`mayName`), or define one of the hosts.
       const mayRefute = (source: UnreadSource): boolean =>
         source.mayName(variable) ||
         hosts.some((host) => source.mayProvide('host_vars', host)) ||

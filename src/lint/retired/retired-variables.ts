@@ -1,7 +1,11 @@
 /**
- * Finds the facts that are read as variables, as `ansible_hostname` in place of `ansible_facts['hostname']`, and the
- * variables that a newer Ansible drops. One hint counts all places of a kind in the project's own files. If
- * `inject_facts_as_vars` is off, such a fact is undefined, so each file that a play uses gets a warning instead.
+ * Finds the reads of variables that a newer Ansible drops. Most are facts that are read as variables:
+ *
+ *     msg: "{{ ansible_hostname }}"    # in place of `ansible_facts['hostname']`
+ *
+ * One hint counts all reads of a kind in the project's own files. For facts, the setting `inject_facts_as_vars`
+ * decides: unset, they get that hint; on, they are fine; off, they are undefined, so each file that a play uses gets a
+ * warning.
  */
 import {
   isKnownInjectedFact,
@@ -28,6 +32,7 @@ export function findRetiredVariables(
   hosts: LintedHosts | undefined,
 ): readonly Foldable[] {
   const { project } = files;
+  // Undefined if the setting is left at its default.
   const injectsFacts = project.files.all.config().get(settings.INJECT_FACTS_AS_VARS)?.value;
   const isInstalled = oncePerObject(({ path }: Source) => isThirdParty(project, path));
   const isSetByProject = oncePerKey((name) => isSetAnywhere(files, name));

@@ -3,10 +3,12 @@
  *
  *     db_url: "postgres://{{ db_host }}/shop"    # web2 has no `db_host`
  *
- * The variable may come from `-e`, so a warning needs a sign of a mistake (`mistake-signs.ts`). Without one, the
- * finding is a hint, and hosts are left out for which an encrypted file, a missing file or a missing role could set the
- * variable. A variable in a branch of a condition, or before `default` or `mandatory`, is not needed. Nothing is
- * reported if a play or role sets it, or if the project passes it with `-e`.
+ * A variable in a branch of a condition, or before `default` or `mandatory`, is not needed. Nothing is reported if a
+ * play or role sets the variable, or if the project passes it with `-e`.
+ *
+ * The variable may still be meant to come from `-e`, so a warning needs a *sign* of a mistake, such as an unused
+ * `db_hots` on that host (`mistake-signs.ts`). Without a sign the finding is a hint, which leaves out the hosts for
+ * which an encrypted file, a missing file or a missing role could set the variable.
  */
 import { isGiven } from '../../analysis/search/given-names.js';
 import { listDefinitions, sortSetters } from '../../analysis/names/setters.js';
@@ -33,10 +35,10 @@ interface Need extends NeededVariable {
   readonly value: TemplatedValue;
 }
 
-/** A need with the hosts that lack its variable. */
+/** A need that is not met: `hosts` have the value, and lack the variable that it reads. */
 interface Lack extends Need {
   readonly hosts: readonly HostLayers[];
-  /** True if other hosts with the value have it. */
+  /** True if other hosts with the value have the variable. */
   readonly worksElsewhere: boolean;
 }
 
@@ -47,6 +49,7 @@ export function findUndefinedVariables(
   const { use, folders, sources } = files;
   const { project } = use;
   const { values, findWinner, isSetForAll } = listTemplated(linted);
+  // A `guard` is a condition or filter that protects the read. `isGiven` is true for Ansible's own variables.
   const needs = values.flatMap((value) =>
     listNeeded(value.entry.value).flatMap((need) =>
       need.guard.kind === 'none' && !isGiven(need.name) && !isSetForAll(need.name)
@@ -58,32 +61,35 @@ export function findUndefinedVariables(
   const mayBeHidden = hiddenValueTester(use, playsOf(project, linted));
   const findSign = openMistakeSigns(files, linted, mayBeHidden);
   // The paths of this inventory and its variables folders. A definition outside them belongs to another environment.
-  const homes = once(() =>
+  const listInventoryPaths = once(() =>
     [...folders, ...sources].map(({ path }) => project.files.realPath(path)),
   );
   const listViews = once(() => [...scopeViewer(project, linted)()]);
   // Whether a play certainly runs on one of the lacking hosts, and reads the value there.
-  const isRead = ({ value, hosts }: Lack): boolean => {
+  const isReadByPlay = ({ value, hosts }: Lack): boolean => {
     const lacking = new Set(hosts);
     return listViews().some(
-      ({ scope, certain }) =>
-        certain.some((host) => lacking.has(host)) && findFirstRead(project, scope, value.name),
+      ({ scope, certain: certainHosts }) =>
+        certainHosts.some((host) => lacking.has(host)) && findFirstRead(project, scope, value.name),
     );
   };
   const toLack = (need: Need): readonly Lack[] => {
-    const all = need.value.listHosts();
-    const hosts = all.filter((host) => findWinner(host, need.name) === undefined);
+    const hostsWithValue = need.value.listHosts();
+    const hosts = hostsWithValue.filter((host) => findWinner(host, need.name) === undefined);
     return hosts.length === 0
       ? []
-      : [{ ...need, hosts, worksElsewhere: hosts.length < all.length }];
+      : [{ ...need, hosts, worksElsewhere: hosts.length < hostsWithValue.length }];
   };
-  const check = (name: string, lacks: readonly Lack[]): Foldable | readonly Foldable[] => {
-    // The definitions by their origin: this `inventory`, an `other environment`, or the `run`, which may give any host a
-    // value.
-    const setters = sortSetters(listDefinitions(files, name), use, homes());
-    // `gaps` are the sources of the inventory that were not read. One that has the name may set it.
-    const isInSource = linted.gaps.some((gap) => gap.mayChangeKnownHosts && gap.mayName(name));
-    if (isInSource || setters.has('run') || isPassed(project, name)) return [];
+  // Gives at most one finding for all the lacks of one variable.
+  const checkVariable = (name: string, lacks: readonly Lack[]): Foldable | readonly Foldable[] => {
+    // The definitions by their origin: this `inventory`, an `other environment`, or the `run` (plays, roles and tasks),
+    // which may give any host a value.
+    const setters = sortSetters(listDefinitions(files, name), use, listInventoryPaths());
+    // `linted.gaps` are the sources of the inventory that were not read, such as `aws_ec2.yml`.
+    const unreadSourceMaySet = linted.gaps.some(
+      (source) => source.mayChangeKnownHosts && source.mayName(name),
+    );
+    if (unreadSourceMaySet || setters.has('run') || isPassed(project, name)) return [];
     // Names an unread source that may give these hosts the variable, as by adding them to a group that sets it.
     const findSource = ({ hosts }: Lack): string | undefined =>
       findSettingSource(linted.gaps, hosts, setters.get('inventory') ?? [])?.label;
@@ -92,36 +98,43 @@ export function findUndefinedVariables(
       const sign = findSign(lack, setters.get('other environment') ?? []);
       if (sign === undefined) continue;
       const source = findSource(lack);
-      const doubt =
+      const unreadSetter =
         source ?? (lack.hosts.some(mayBeHidden) ? 'a file that was not read' : undefined);
-      return { diagnostic: hintIf(source !== undefined, report(lack, lacks, sign, doubt)) };
+      return { diagnostic: hintIf(source !== undefined, report(lack, lacks, sign, unreadSetter)) };
     }
     // Without a sign, only the hosts that certainly lack it get a hint. A shared value may need a variable that only
     // some of its hosts have, which is fine unless a play reads the value on the others.
-    const certain = lacks
+    const certainLacks = lacks
       .filter((lack) => findSource(lack) === undefined)
       .map((lack) => ({ ...lack, hosts: lack.hosts.filter((host) => !mayBeHidden(host)) }))
-      .filter((lack) => lack.hosts.length > 0 && (!lack.worksElsewhere || isRead(lack)));
-    return certain[0] ? toHint(name, report(certain[0], certain)) : [];
+      .filter((lack) => lack.hosts.length > 0 && (!lack.worksElsewhere || isReadByPlay(lack)));
+    return certainLacks[0] ? toHint(name, report(certainLacks[0], certainLacks)) : [];
   };
   return [...groupedBy(needs.flatMap(toLack), ({ name }) => name)].flatMap(([name, lacks]) =>
-    check(name, lacks),
+    checkVariable(name, lacks),
   );
 }
 
 const maxRelated = 3;
 
-/** `all` are the lacks of the same variable. `doubt` names something that was not read and may set it. */
-function report(lack: Lack, all: readonly Lack[], sign?: Sign, doubt?: string): Diagnostic {
+/** `unreadSetter` names a source or file that was not read, and that may set the variable. */
+function report(
+  lack: Lack,
+  lacksOfVariable: readonly Lack[],
+  sign?: Sign,
+  unreadSetter?: string,
+): Diagnostic {
   const { name, value, hosts, span } = lack;
-  const names = [...new Set(hosts.map((host) => host.name))];
-  const others = all.filter((other) => other.value.name !== value.name).slice(0, maxRelated);
-  const message = `\`${value.name}\` needs \`${name}\`, which nothing sets for ${someNames(names)}${doubt ? `, unless ${doubt} does` : ''}`;
+  const hostNames = [...new Set(hosts.map((host) => host.name))];
+  const inOtherValues = lacksOfVariable
+    .filter((other) => other.value.name !== value.name)
+    .slice(0, maxRelated);
+  const message = `\`${value.name}\` needs \`${name}\`, which nothing sets for ${someNames(hostNames)}${unreadSetter ? `, unless ${unreadSetter} does` : ''}`;
   return diagnostic('lint/undefined-variable', span, message, {
     help: sign?.help ?? 'set it, or pass it with `-e`',
     related: [
       ...(sign ? [sign.place] : []),
-      ...others.map((other) => ({
+      ...inOtherValues.map((other) => ({
         span: other.span,
         message: `\`${other.value.name}\` needs it too`,
       })),
@@ -129,6 +142,7 @@ function report(lack: Lack, all: readonly Lack[], sign?: Sign, doubt?: string): 
   });
 }
 
+/** Makes a hint of a finding. The hints of one file are printed as one, with the message of `describe`. */
 function toHint(name: string, finding: Diagnostic): Foldable {
   const describe = (names: readonly string[]): string =>
     `values in this file need ${someNames(names)}, which nothing sets for some of their hosts`;

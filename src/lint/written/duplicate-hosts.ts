@@ -1,7 +1,13 @@
 /**
- * Finds hosts that an INI or YAML inventory lists twice in one group. Ansible silently makes one host of them.
- * A copy may add variables to a host of a range, of another section or of another file: there, only two values
- * for one variable are a warning.
+ * Finds hosts that an INI or YAML inventory lists twice in one group. Ansible silently makes one host of them:
+ *
+ *     [web]
+ *     web1 ansible_host=192.0.2.1
+ *     web1 ansible_host=192.0.2.2    # meant as `web2`
+ *
+ * The finding is a warning if the copies differ in their variables, or if the second copy stands where the next number
+ * of a series is missing. Otherwise it is a hint. A host of a range, of another section or of another file is often
+ * named again to add variables, so such copies differ only if they give one variable two values.
  */
 import { hostsOf, patternOf } from '../../ansible/ask/outline/outline.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -30,14 +36,17 @@ interface Repeat {
 
 export function findDuplicateHosts({ scanned }: LintedFiles): readonly Foldable[] {
   return listFindings(scanned).map(({ group, earlier, line, hosts, finding }) => {
+    // The same key twice in one YAML map is left to the rule for duplicate keys, if that rule reports it.
     const isSameKey =
       line.form !== 'ini' && line.parent === earlier.parent && line.key === earlier.key;
     const explainedBy = isSameKey ? [diagnostic('lint/duplicate-key', earlier, '')] : [];
+    // The hints for one group in one file are printed as one.
     const fold = {
       key: `${group} ${line.source.path}`,
       name: line.key ?? '',
       hosts,
-      describe: (_names: readonly string[], all: readonly string[]) => describeCopies(all, group),
+      describe: (_names: readonly string[], allHosts: readonly string[]) =>
+        describeCopies(allHosts, group),
     };
     return { diagnostic: finding, explainedBy, ...(finding.severity === 'hint' && { fold }) };
   });
@@ -65,21 +74,22 @@ const listFindings = oncePerObject((scanned: readonly LintedFile[]) =>
 
 function checkGroup(sections: readonly Section[]): readonly (Repeat & { finding: Diagnostic })[] {
   // Maps each host to the last line so far that names it. A line with a range names several hosts.
-  const members = new Map<string, Item>();
+  const lastLineOf = new Map<string, Item>();
   const repeats: Repeat[] = [];
   for (const { group, lines } of sections)
     for (const [index, line] of lines.entries()) {
-      const copies = groupedBy(hostsOf(line), (host) => members.get(host));
-      for (const [earlier, hosts] of copies)
+      // The hosts that have no earlier line are left out.
+      const hostsByEarlierLine = groupedBy(hostsOf(line), (host) => lastLineOf.get(host));
+      for (const [earlier, hosts] of hostsByEarlierLine)
         // The line repeats a host only if it has no port, or the same one. Another port is left to `ignored-ports.ts`.
         if ([undefined, portOf(earlier)].includes(portOf(line)))
           repeats.push({ group, earlier, line, hosts, isAdjacent: lines[index - 1] === earlier });
-      for (const host of hostsOf(line)) members.set(host, line);
+      for (const host of hostsOf(line)) lastLineOf.set(host, line);
     }
-  return repeats.map((repeat) => ({ ...repeat, finding: report(repeat, members) }));
+  return repeats.map((repeat) => ({ ...repeat, finding: report(repeat, lastLineOf) }));
 }
 
-/** The message does not quote the values, which may be secrets. */
+/** The keys of `members` are all hosts of the group. The message does not quote the values, which may be secrets. */
 function report(repeat: Repeat, members: ReadonlyMap<string, Item>): Diagnostic {
   const { group, earlier, line, hosts, isAdjacent } = repeat;
   const describe = (result: string, help: string): Diagnostic =>
@@ -107,7 +117,7 @@ function describeCopies(hosts: readonly string[], group: string): string {
   return `${someNames(hosts)} ${agreeing(hosts, 'is', 'are')} written twice in group \`${group}\``;
 }
 
-/** The variables in which two copies differ. With `mayAdd`, one that only one copy has makes no difference. */
+/** The variables in which two copies differ. With `mayAdd`, only the variables that both copies have count. */
 function listDifferences(earlier: Item, line: Item, mayAdd: boolean): readonly string[] {
   const before = readVariables(earlier);
   const after = readVariables(line);
@@ -117,7 +127,7 @@ function listDifferences(earlier: Item, line: Item, mayAdd: boolean): readonly s
   return names.filter((name) => before.get(name) !== after.get(name));
 }
 
-/** Quotes and spaces make no difference. An alias stands for its variables. */
+/** Maps the variables of a line to their values without quotes and spaces. An alias such as `*base` is one variable. */
 const readVariables = oncePerObject(({ children, alias }: Item): ReadonlyMap<string, string> => {
   if (alias !== undefined) return new Map([[`*${alias}`, '']]);
   return new Map(

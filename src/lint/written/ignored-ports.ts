@@ -24,20 +24,26 @@ export function findIgnoredPorts(
   const lines = listLines(scanned, 'hosts');
   if (lines.every((line) => portOf(line) === undefined)) return [];
   const layersOf = new Map(views.listHosts().map(({ name, layers }) => [name, layers]));
-  const findPort = (host: string): string | undefined => {
+  // The `ansible_port` that a host ends up with, from all its variables.
+  const findFinalPort = (host: string): string | undefined => {
     const port = foldValue(layersOf.get(host) ?? [], 'ansible_port');
     return port !== undefined && 'value' in port ? String(port.value) : undefined;
   };
   const firstLines = new Map<string, Item>();
   return lines.flatMap((line) => {
     const port = portOf(line);
-    const [host] = hostsOf(line).filter((name) => {
-      const first = memo(firstLines, name, () => line);
-      return port !== undefined && portOf(first) !== port && (findPort(name) ?? '22') !== port;
-    });
+    // A line with a range names several hosts.
+    const hosts = hostsOf(line);
+    for (const name of hosts) memo(firstLines, name, () => line);
+    if (port === undefined) return [];
+    // An ignored port does no harm if the host has that port anyway.
+    const [host] = hosts.filter(
+      (name) =>
+        portOf(firstLines.get(name) ?? line) !== port && (findFinalPort(name) ?? '22') !== port,
+    );
     if (host === undefined) return [];
     const first = firstLines.get(host) ?? line;
-    const message = `port ${port ?? ''} is ignored: \`${host}\` is one host, and only its first mention sets the port`;
+    const message = `port ${port} is ignored: \`${host}\` is one host, and only its first mention sets the port`;
     const finding = diagnostic('lint/ignored-port', line, message, {
       related: [{ span: spanOf(first), message: 'the first mention' }],
       help:
