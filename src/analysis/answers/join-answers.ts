@@ -43,13 +43,10 @@ function withoutCovered(places: readonly PlayPlace[]): readonly PlayPlace[] {
 
 /**
  * A key that is equal if the same lines give the same value. The *leaves* of a value are its scalars and lists, at any
- * depth of maps. The scalars are part of the key, since a task in a loop gives several values from one line.
+ * depth of maps. Their values are part of the key, since a task in a loop gives several values from one line.
  */
 export const keyOfLeaves = oncePerObject((leaves: readonly Leaf[]) =>
-  [
-    keyOfWinners(leaves),
-    ...leaves.map(({ value }) => (value && 'value' in value ? String(value.value) : '')),
-  ].join('\n'),
+  [keyOfWinners(leaves), ...leaves.map(({ value }) => (value ? keyOfValue(value) : ''))].join('\n'),
 );
 
 /** A key for the positions of the definitions that win each leaf. */

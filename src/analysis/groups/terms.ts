@@ -12,9 +12,15 @@ import { nowhere } from '../../base/source/source.js';
 
 /** The terms of a pattern, without the signs `&` and `!`, and without subscripts such as `[0]`. */
 export function splitTerms(value: string): readonly string[] {
-  return splitPattern({ value, span: nowhere }).map(
-    (part) => splitSubscript(readTerm(part).value).expression,
-  );
+  return locateTerms(value).map(({ term }) => term);
+}
+
+/** Each term, with the offset at which it starts in the pattern. */
+function locateTerms(value: string): readonly { readonly term: string; readonly start: number }[] {
+  const whole = { ...nowhere, start: 0, end: value.length };
+  return splitPattern({ value, span: whole })
+    .map(readTerm)
+    .map((part) => ({ term: splitSubscript(part.value).expression, start: part.span.start }));
 }
 
 /**
@@ -25,10 +31,9 @@ export function matchTerms(
   text: Spanned<string>,
   names: readonly string[],
 ): readonly { readonly span: Span; readonly isWildcard: boolean }[] {
-  return splitTerms(text.value)
-    .filter((term) => term !== '*' && names.some((name) => fits(term, name)))
-    .map((term) => {
-      const start = text.value.indexOf(term);
+  return locateTerms(text.value)
+    .filter(({ term }) => term !== '*' && names.some((name) => fits(term, name)))
+    .map(({ term, start }) => {
       const span = wordSpan(text, { start, end: start + term.length });
       return { span, isWildcard: !names.includes(term) };
     });

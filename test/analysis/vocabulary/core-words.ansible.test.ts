@@ -61,7 +61,7 @@ function writeTables(oldest: Core, newest: Core): void {
     `  names: ${printLists(names[part], '    ')},\n  arguments: ${printLists(args[part], '    ')},\n};\n`;
   write(
     'word-tables.ts',
-    'The modules, filters, tests, arguments and choices of ansible-core: first those that only its oldest or its newest\n * supported version has, and then those of both.',
+    'The modules, filters, tests, arguments and choices of ansible-core: first those that only its oldest or its newest\n * supported version has, and then those of both. `state=absent|present` is an argument with its choices.',
     `import type { CoreTable, VersionTable } from './model.js';\n${print('oldest', oldest)}${print('newest', newest)}${print('shared', {})}`,
   );
 }
