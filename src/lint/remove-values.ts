@@ -89,9 +89,9 @@ export function* removerFrom(
 ): Generator<undefined, Remover> {
   const occurrences = new Map<Entry, Occurrence[]>();
   /**
-   * For each variable, the sequences whose result already differs from the original one. That happens if an alias
-   * shares a removed entry with another variable. Their merge points cannot be trusted, so they are merged again in
-   * full.
+   * For each variable, the sequences whose result already differs from the original one. That happens if a YAML alias
+   * shares a removed entry with another variable, as in `a: &x {cpu: 1}` and `b: *x`. Their merge points cannot be
+   * trusted, so they are merged again in full.
    */
   const changed = new Map<string, Set<readonly Rank[]>>();
   const setChanged = ({ name, ranks }: RankSequence): void => {
@@ -118,20 +118,21 @@ export function* removerFrom(
     for (const { part } of entryOccurrences) if (part.entry === entry) remove(part, removedParts);
     const isUnchanged = ({ part }: Occurrence): boolean => keepsValue(part, removed);
     const sameVariable = entryOccurrences.filter(({ sequence }) => sequence.name === name);
-    if (
+    // `isSameWithout` is the slow check, which merges a sequence with and without the removed entries.
+    const isHarmless =
       sameVariable.every(isUnchanged) &&
-      [...(changed.get(name) ?? [])].every((ranks) => isSameWithout(ranks, removed))
-    ) {
-      // The removal stands. Through an alias, it may have changed the sequences of other variables too.
-      for (const occurrence of entryOccurrences)
-        if (occurrence.sequence.name !== name && !isUnchanged(occurrence))
-          setChanged(occurrence.sequence);
-      for (const { point } of removedParts) if (point !== undefined) trim(point);
-      return true;
+      [...(changed.get(name) ?? [])].every((ranks) => isSameWithout(ranks, removed));
+    if (!isHarmless) {
+      removed.delete(entry);
+      for (const part of removedParts) part.isRemoved = false;
+      return false;
     }
-    removed.delete(entry);
-    for (const part of removedParts) part.isRemoved = false;
-    return false;
+    // The removal stands. Through an alias, it may have changed the sequences of other variables too.
+    for (const occurrence of entryOccurrences)
+      if (occurrence.sequence.name !== name && !isUnchanged(occurrence))
+        setChanged(occurrence.sequence);
+    for (const { point } of removedParts) if (point !== undefined) trim(point);
+    return true;
   };
 }
 
@@ -261,7 +262,11 @@ function remove(part: Part, removedParts: Part[]): void {
   for (const child of part.children) remove(child, removedParts);
 }
 
-/** Whether a part's merge point is unchanged after the part, or an entry in it, was removed. */
+/**
+ * Whether a part's merge point is unchanged after the part, or an entry in it, was removed. In the example of the
+ * header, `cpu: 1`, `memory: 2` and `cpu: 4` have the positions 0, 1 and 2. Without `cpu: 1`, the value of `limits.cpu`
+ * is still 4. But its merge point now starts at 2, behind the `next` one, which starts at 1. So the answer is false.
+ */
 function keepsValue(
   { point, position, children, isRemoved }: Part,
   removed: ReadonlySet<Entry>,

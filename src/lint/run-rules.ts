@@ -47,12 +47,14 @@ interface Unfolded {
 /** Runs all rules, folds their findings, and marks the secrets that no message or excerpt may show. */
 export function* runRules(inputs: LintInputs, options: RunOptions): Steps<Finding[]> {
   const { findings, secrets } = yield* collectFindings(inputs, options, lintRules);
-  // A joined finding is a new diagnostic, and so has no fix.
+  // Folding takes and gives diagnostics without their fixes, so each fix is looked up afterwards. A joined finding is a
+  // new diagnostic, and so has no fix.
   const fixes = new Map(findings.map(({ diagnostic, fix }) => [diagnostic, fix]));
   const folded = foldFindings(findings);
   const foldedFixes = folded.map((finding) => fixes.get(finding));
   const hosts = inputs.hosts?.inventory.listHosts() ?? [];
   // A line such as `ansible_password=…` in an inventory becomes the name of a host, which messages must not show.
+  // Hiding it copies the diagnostics but keeps their order, so the index leads to the fix.
   return withoutSecretHosts(folded, hosts).map((diagnosticToShow, index) => ({
     diagnostic:
       secrets.length === 0

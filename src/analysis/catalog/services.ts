@@ -70,6 +70,7 @@ export function listServicePlays(catalog: Catalog, host: string): readonly PlayE
       if (step?.isHandler === true) return 1;
       // The chain starts with the play, so this is the outermost task or role around the step.
       const top = step && listChain(step)[1];
+      // The task that includes the file of `post_tasks` is made up, at the position where the service names that file.
       return top?.task && top.node.start === service.components.postTasks?.span.start ? 2 : 0;
     };
     const entries = [...ofTasks, ...components].sort((left, right) => rank(left) - rank(right));
@@ -88,6 +89,7 @@ function withoutRepeats(entries: readonly Entry[], dependenciesRun: Set<string>)
       ? describeEntry(step.use)
       : '';
   const kept = entries.filter((entry) => !dependenciesRun.has(keyOf(entry)));
+  // A dependency counts as run only if one of its calls is certain, which is one without `conditions`.
   for (const entry of kept)
     if (entry.kind === 'call' && entry.conditions.length === 0 && keyOf(entry) !== '')
       dependenciesRun.add(keyOf(entry));

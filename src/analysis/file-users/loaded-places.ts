@@ -7,22 +7,18 @@ import { basename, dirname, join } from 'node:path';
 import { pushAll, addIfNew } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerKey, oncePerObject } from '../../base/data/memo.js';
-import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { VarsKind } from '../../inventory/resolve/layer.js';
-import { listCollections } from '../playbooks/collections.js';
 import { listNamedFiles } from '../playbooks/loaded-files.js';
-import { hasRoleFiles, listRoleFolders } from '../playbooks/locations.js';
+import { listRoleFolders } from '../playbooks/locations.js';
 import {
   type Play,
-  type PlaybookFolder,
   type Project,
   type RoleUse,
   type Playbook,
   listPlayFolders,
   listPlaybookFiles,
 } from '../playbooks/model.js';
-import { fitsPattern, toPattern, wildcard } from '../jinja/name-pattern.js';
 import type { Gap } from '../playbooks/project-files.js';
 import { listRequirements, readRequired } from '../playbooks/requirements.js';
 import { listNamesakes } from '../playbooks/tracked-roles.js';
@@ -30,6 +26,12 @@ import { contentsOf, linksOf, listLinkedRoles } from '../playbooks/scopes.js';
 import { classifyPath } from '../../ansible/files/path-kind.js';
 import type { Namer } from './file-namers.js';
 import { listPluginsBeside, listPluginFolders } from './plugin-folders.js';
+import {
+  hidesRoles,
+  listPossibleUsers,
+  listRoleParents,
+  type SearchingPlay,
+} from './unknown-roles.js';
 import { hasVariablesName } from '../playbooks/all-files.js';
 
 /** A play, the group or host (`owner`) of a file in `group_vars` or `host_vars`, or all hosts. */
@@ -93,33 +95,8 @@ function listUsesAsUnknownRole(project: Project, part: string): readonly LoadedP
   const kind = playsByRolesFolder.size === 0 ? undefined : findKindOfPart(basename(part));
   if (kind === undefined) return [];
   const role = dirname(part);
-  const isRole = hasRoleFiles(project.files.system, role);
-  const plays = pathAndParents(dirname(role)).flatMap((parent) =>
-    (playsByRolesFolder.get(parent) ?? []).flatMap(({ play, hasOnlyRoles }) => {
-      // In a folder of roles, any subfolder may be meant, and a deeper one if it has the files of a role. In any other
-      // folder, only a direct subfolder with such files may be.
-      const isDirectlyInside = parent === dirname(role);
-      const mayBeMeant = isDirectlyInside ? hasOnlyRoles || isRole : hasOnlyRoles && isRole;
-      return mayBeMeant ? play : [];
-    }),
-  );
-  const users = new Set(plays.filter((play) => mayUseRole(project, play, basename(role))));
+  const users = new Set(listPossibleUsers(project, playsByRolesFolder, role));
   return users.size === 0 ? [] : [{ users, kind, role }];
-}
-
-/**
- * The folders in which Ansible looks for roles. `hasOnlyRoles` is false for those that hold other things too, such as
- * that of the playbook.
- */
-function listRoleParents(
-  { files: { system } }: Project,
-  folder: PlaybookFolder,
-): readonly (readonly [path: string, hasOnlyRoles: boolean])[] {
-  const ofCollections = listCollections(system, folder).map(({ path }) => join(path, 'roles'));
-  return [
-    ...[...listRoleFolders(system, folder), ...ofCollections].map((path) => [path, true] as const),
-    ...[folder.path, folder.config.start].map((path) => [path, false] as const),
-  ];
 }
 
 /** The playbooks, and the files of tasks and variables. In a role, other files than YAML and JSON are left out. */
@@ -170,10 +147,7 @@ function findKindOfPart(name: string): FileUse['kind'] | undefined {
 const listPlaces = oncePerObject((project: Project) => {
   const { files } = project;
   const places = new Map<string, LoadedPlace[]>();
-  const playsByRolesFolder = new Map<
-    string,
-    { readonly play: Play; readonly hasOnlyRoles: boolean }[]
-  >();
+  const playsByRolesFolder = new Map<string, SearchingPlay[]>();
   const add: Add = (path, kind, users, role) => {
     const uses = memo(places, files.realPath(path), () => []);
     const place = uses.find((use) => use.kind === kind) ?? { users: new Set(), kind, role };
@@ -266,27 +240,6 @@ function addSettingsAndPlugins(project: Project, add: Add): void {
       if (/(?:vars|inventory)(?:_plugins)?$/.test(path)) add(path, 'content', ['all']);
     if (folder.config.file) add(folder.config.file.path, 'settings', ['all']);
   }
-}
-
-/** Whether a play may use a role of this name, behind something that could not be read. */
-function mayUseRole(project: Project, play: Play, role: string): boolean {
-  return contentsOf(project, play)
-    .gaps.filter(hidesRoles)
-    .some(({ kind, name }) => {
-      // Any role may lie behind an encrypted file or a limit, while a templated name has to fit.
-      if (kind !== 'templated') return true;
-      // Each template in the name becomes a wildcard, and only the part after the last slash is compared. A dot in that
-      // part may end the name of a collection, or belong to the name of the role, so both readings are tried.
-      const lastPart = toPattern(name).join(wildcard).replace(/^.*\//s, '');
-      return [lastPart, lastPart.replace(/^.*\./s, '')].some((pattern) =>
-        fitsPattern(pattern.split(wildcard), role),
-      );
-    });
-}
-
-/** Whether something that could not be read may lead to further roles. */
-function hidesRoles({ kind, isRole }: Gap): boolean {
-  return kind === 'limit' || kind === 'encrypted' || (kind === 'templated' && isRole === true);
 }
 
 /** The plays, and those that run in a playbook with one of them. */

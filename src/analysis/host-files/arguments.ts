@@ -125,6 +125,7 @@ function readTemplate(job: ArgumentJob, text: string): Argument | undefined {
   // From 2.19 on, a template without output is null.
   if (only === undefined && !engine.isOldCore)
     return readValue(job, { raw: null, written: text, inputs: [], depth: 0 });
+  // A template whose whole output is one value, as with `{% if on %}{{ ports }}{% endif %}`, keeps its type too.
   if (only?.kind === 'value' && second === undefined)
     return readValue(job, { ...only, raw: only.value, depth: 0 });
   return { kind: 'leaf', segments };
@@ -218,6 +219,7 @@ function render(job: ArgumentJob, text: string, given?: Raw): readonly Segment[]
   const isOneTag = text.lastIndexOf('{{') === 0 && text.endsWith('}}');
   const written = isOneTag ? text.slice(2, -2).trim() : text;
   const unknown = unknownFor(isOurLimit ? strict.kind : 'error', message);
+  // The hole depends on what the words in the text may name, and on `anything`, since its real reads are not known.
   return [toHole(written, unknown, [traceWords(job, scope, text), anything])];
 }
 

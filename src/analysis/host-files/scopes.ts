@@ -76,6 +76,8 @@ export function createScopes(
   const unsetAt: Scopes['unsetAt'] = (step) =>
     memo(unset, findOuterLoop(step) ?? step, () => new Set());
   const hasReadHostvars = (step: Step): boolean => hostvarsOf(engine).has(step);
+  // A scope and the tracer need each other. The tracer finds the inputs of a variable that earlier tasks may set
+  // (`readUndecided`), and for that it opens the scopes of those tasks.
   const context: ScopeContext = {
     engine,
     finderOf,
@@ -129,7 +131,7 @@ function openTaskScope(
     if (magic !== undefined) return magic;
     const value = valueOf(name);
     if (value.kind !== 'known') return scopes.readUndecided(viewpoint, name, value);
-
+    // A known value without a node means that nothing sets the name.
     return value.node === undefined ? findDefault(engine, viewpoint, name) : undefined;
   });
   const { step } = viewpoint;
@@ -146,6 +148,7 @@ function openTaskScope(
       // The evaluator builds these two itself.
       if (name === 'groups' || name === 'hostvars') return locals.get(name);
       const raw = locals.has(name) ? locals.get(name) : findRaw(name);
+      // For a written value, `raw` is undefined, which leaves the name to `get`.
       if (raw !== undefined || nodeOf(valueOf(name)) !== undefined) return raw;
       // Nothing sets the name.
       scopes.unsetAt(step).add(name);

@@ -182,7 +182,8 @@ function listCandidates(
   const destPath = posix.normalize(dest);
   if (knownText(src) === '') return [{ path: destPath, read: () => readContent(job) }];
   const isTemplate = step.task.action === 'template';
-  // The text of `src`, with a template in place of each hole and secret.
+  // The text of `src`, with a template in place of each hole and secret, as in `{{ ansible_os_family }}.j2`. The search
+  // for files takes such a template as a wildcard. `knownText` is undefined if `src` has a hole.
   const srcName = nameOf(src, (written) => `{{ ${written.replaceAll(/\W/g, '_')} }}`);
   const isSrcKnown = srcName === knownText(src);
   const destinationOf = (source: string): string =>
@@ -249,6 +250,8 @@ function guessSources(
   src: readonly Segment[],
   name: string,
 ): readonly string[] {
+  // `possible` has the files for all items of the loop, if no other file can be meant. Those that fit this item stay.
+  // The last argument of `mayNamePath` could resolve links, which is not done here.
   const possible = listPossibleSources(step, host);
   if (possible !== undefined)
     return possible.filter((path) => mayNamePath(name, path, (folder) => folder));

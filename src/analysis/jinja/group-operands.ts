@@ -124,6 +124,7 @@ const listLoopsOverGroups = oncePerObject(
 
 /** Whether `outer` gives the same names as `inner`, as `groups.keys()` and `groups | list` do. */
 function keepsMembers(outer: JinjaNode, inner: JinjaNode): boolean {
+  // `groups.get` counts too, so that `groups.get(X)` is a call of the list itself, which `listCompared` recognises.
   if (outer.type === 'attribute') return outer.name === 'keys' || outer.name === 'get';
   if (outer.type === 'call') return outer.callee === inner && outer.args.positional.length === 0;
   return (

@@ -152,6 +152,7 @@ function indexProject(files: ProjectFiles, root: string): ProjectIndex {
     };
     const walk = walkProject(all, root, enters);
     // Maps the folder of each role to the files and folders that make it look like one.
+    // That folder is two levels above `web/tasks/main.yml`, and one above `web/files`.
     const filesOfRoles = groupedBy(
       [...walk.files.filter((path) => roleFile.test(path)), ...contentFolders],
       (path) => dirname(roleFile.test(path) ? dirname(path) : path),
@@ -189,13 +190,14 @@ function isRole({ system }: ProjectFiles, path: string): boolean {
 }
 
 /**
- * Whether a path belongs to tests or to another project. That is so if a folder above it, but not above the playbook,
- * has its own `ansible.cfg`, or else is named `test` or has an inventory, and holds none of the inventories in use.
+ * Whether a path belongs to tests or to another project. Each folder above the path is asked, except those that are
+ * above the playbook too. For `site.yml` and `legacy/roles/web`, these are `legacy/roles` and `legacy`.
  */
 function isForeign({ all, system }: ProjectFiles, path: string, folder: PlaybookFolder): boolean {
   const ownFolders = [folder.path, system.realPath(folder.config.start)];
   const isOtherProject = (parent: string): boolean =>
     system.kindOf(join(parent, 'ansible.cfg')) === 'file' ||
+    // A folder named `test`, or one with an inventory, counts too, unless it holds one of the inventories in use.
     (!folder.inventoryFolders.some((inUse) => isWithin(parent, system.realPath(inUse))) &&
       (hasName(parent, /^test$/) || hasOwnInventory(all, parent)));
   return pathAndParents(dirname(path))

@@ -99,9 +99,12 @@ export type Overlay = (name: string) => Value | undefined;
 /** Whether a step runs for a host. `overlay` has the variables of one iteration of its loop. */
 export function findDoubts(step: Step, host: string, overlay?: Overlay): Doubts {
   // `isSelected` says whether `--tags` and `--skip-tags` let the task run.
-  const entryDoubts = isSelected(step) === 'no' ? undefined : findEntryDoubts(step, host);
-  const ended = entryDoubts && (step.hasEnded?.(host) ?? 'no');
-  if (entryDoubts === undefined || ended === 'yes') return undefined;
+  if (isSelected(step) === 'no') return undefined;
+  const entryDoubts = findEntryDoubts(step, host);
+  if (entryDoubts === undefined) return undefined;
+  // Whether a task such as `meta: end_host` has ended the play for the host.
+  const ended = step.hasEnded?.(host);
+  if (ended === 'yes') return undefined;
   const { conditions } = step.scope;
   // If the play may have ended for the host, its first condition, which is the play itself, becomes a doubt.
   const doubts = new Set([...entryDoubts, ...(ended === 'may' ? conditions.slice(0, 1) : [])]);
@@ -109,8 +112,8 @@ export function findDoubts(step: Step, host: string, overlay?: Overlay): Doubts 
     const variables = variablesAt({ step, host, isTesting });
     return overlay ? variables.overlay(overlay) : variables;
   };
-  // The variables for the inherited `when`s. A lookup usually takes these conditions as true, and `isTesting` prevents
-  // that.
+  // A task in a block usually takes the block's `when` as true, and so certainly sees what an earlier `set_fact` in the
+  // block has set. That must not be assumed while this very `when` is judged, which is what `isTesting` says.
   let variablesForInherited: Variables | undefined;
   for (const condition of conditions) {
     // With a command line, `isSelected` has judged the tags.

@@ -48,7 +48,13 @@ export function membershipAt({
   );
   if (lastJoinStep === undefined && !isOutOfOrder) return run.joinedBefore;
   // The conditions of a step are its play, and the includes and `when`s around it. The result is cached under the
-  // innermost condition that can change which joins the step sees, so that all steps under that condition share it.
+  // innermost condition that can change which joins the step sees, so that all steps under that condition share it:
+  //
+  //     - when: ansible_memtotal_mb > 4000
+  //       block:
+  //         - group_by: {key: big}
+  //         - ping:                  # certainly in `big`; cached under the `when`
+  //     - ping:                      # only may be in `big`; cached under the play
   const decidingCondition = scope.conditions.findLast((condition, depth) => {
     // A join under the same condition is certain for this step, but not for the steps outside.
     if (lastJoinStep?.scope.conditions[depth] === condition) return true;
@@ -60,6 +66,8 @@ export function membershipAt({
     );
   });
   const { keep, sharing } = run.interpreter;
+  // Under that condition, steps differ in how many joins lie before them, in how many more they may see up to `until`,
+  // and in `isTesting`, which is set while an inherited `when` is evaluated and so does not count as true yet.
   const key = `joins ${countWrites(run.joins, time)} ${joinCount} ${isTesting}`;
   return keep(decidingCondition ?? run, key, () =>
     sharing.share((host) => addJoinsOfPlay(run.joinedBefore(host), { step, host, isTesting })),

@@ -80,7 +80,8 @@ function planRun(interpreter: Interpreter, entries: readonly Entry[]): readonly 
   const memberships: ByHost<Membership>[] = [];
   const membershipAt = (index: number): ByHost<Membership> => memberships[index] ?? beforeAnyJoin;
   // For each play, the index of the last earlier play that must have run before its hosts are known, or -1. That is one
-  // which may change groups, or which has run anyway. `open` extends this list up to its own play.
+  // which may change groups, or which has run anyway. `open` extends this list up to its own play. If only the second
+  // of four plays has a `group_by`, the list becomes [-1, -1, 1, 1]: to open the fourth play runs only the first two.
   const lastNeeded = [-1];
   const open = (entry: Entry, index: number): Step => {
     for (let earlier = lastNeeded.length - 1; earlier < index; earlier++) {
@@ -95,6 +96,7 @@ function planRun(interpreter: Interpreter, entries: readonly Entry[]): readonly 
   let stepCount = 0;
   const runUpTo = (last: number): void => {
     while (runs.length <= last) {
+      // All earlier plays have run, so this `open` runs none.
       const start = itemAt(planned, runs.length).open();
       const { run, node } = start;
       // Beyond the limit, a play gets only a start, an end, and a gap, which is a note that it was not followed.

@@ -100,11 +100,12 @@ function findInRun(
   for (const runner of new Set([...(hosts.has(search.host) ? [search.host] : []), ...hosts])) {
     for (const { step, spans } of listCandidates(search, run, runner, sources))
       for (const span of spans) {
-        // A place that is certain already is not judged again. Otherwise `yes` replaces `may`, and the first `may`
-        // stays.
         const key = keyOfSpan(span);
-        const verdict = byPlace.get(key)?.isCertain === true ? 'no' : judge(step, span, runner);
-        if (verdict === 'yes' || (verdict === 'may' && !byPlace.has(key)))
+        const earlier = byPlace.get(key);
+        if (earlier?.isCertain) continue;
+        const verdict = judge(step, span, runner);
+        // A certain read replaces a possible one. Of several possible ones, the first stays.
+        if (verdict === 'yes' || (verdict === 'may' && !earlier))
           byPlace.set(key, { step, runner, span, isCertain: verdict === 'yes' });
       }
     if (byPlace.size > 0 && [...byPlace.values()].every(({ isCertain }) => isCertain)) break;
@@ -148,9 +149,10 @@ function createJudge(
     oncePerObject((span: Span) =>
       sharing.share((runner): Verdict => {
         const read = readAt(span);
-        // Without `read`, the place reads another variable. `hostCode` is the expression for the host, such as
-        // `groups.db[0]`. If the text shows none, any host may be meant.
-        if (read?.hostCode === undefined) return read ? 'may' : 'no';
+        // The place reads another variable.
+        if (!read) return 'no';
+        // `hostCode` is the expression for the host, such as `groups.db[0]`. Without one, any host may be meant.
+        if (read.hostCode === undefined) return 'may';
         // This template prints `yes` if `hostCode` gives the host in question. It is evaluated for each iteration of
         // the task's loop.
         const test = templateAt(span, toHostTest(read.hostCode, read.loops, host));

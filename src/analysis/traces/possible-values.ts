@@ -64,7 +64,11 @@ export function findUncertainty(
   );
 }
 
-/** `layers` are the certain layers of the host at the step, at least those with the variable. */
+/**
+ * `layers` are the certain layers of the host at the step, at least those with the variable. In the example of the
+ * header, the `winner` is `group_vars/all.yml`, and the layer of the `set_fact` is one of the `rivals` above it. That
+ * layer has a condition and another value, so 8080 is listed. With `-e port=80`, no layer would be above the winner.
+ */
 export function findUncertaintyIn(
   plays: Plays,
   { step, host }: Viewpoint,
@@ -101,8 +105,9 @@ export function findUncertaintyIn(
   // Nothing beats `-e`, and no task has run while Ansible loads the play.
   const gapsOfRun = winner?.kind === 'extra_vars' || step.isLoading ? [] : listGaps(step.run, host);
   const isStartOfPlay = step.kind === 'play' && !step.isLoading;
-  // The start of a play stands for its tasks outside roles. If the play has such tasks, the values count only if one of
-  // them, or the end of the play, may see another value than the certain one.
+  // The start of a play stands for its tasks outside roles (`listWorkOutside`). If it has such tasks, the values count
+  // only if one of them, or the end of the play, may see another value than the certain one (`listOutside` has both).
+  // None does if a `set_fact` changes the value, and the next one certainly changes it back.
   const noTaskSeesValues =
     isStartOfPlay &&
     values.length > 0 &&

@@ -89,6 +89,7 @@ export function variablesAtStep(
       : hasUnreadFiles(step, hostName),
     // For explanations of where a value comes from. A single task has none.
     listLayers(name = '') {
+      // `view` is the host as the step sees it, with the layers of the play for this variable.
       const [view] = wholePlay
         ? viewVariable(wholePlay.plays, name, forTemplates).view(step, [host])
         : [];
@@ -170,8 +171,7 @@ function noteSetter(step: Step, host: string, name: string): readonly ResultNote
 
 /**
  * Ansible's own (*magic*) variables, which `read` gives. It gives undefined for an ordinary name, and for one that the
- * project replaces. Until a task has certainly changed `group_names`, that variable keeps its value from the inventory,
- * and gets a note.
+ * project replaces.
  */
 function toMagic(
   step: Step,
@@ -183,6 +183,8 @@ function toMagic(
     getMagic(name) {
       const value = read(name);
       if (value === undefined || name !== 'group_names') return value && nodeOf(value);
+      // Until the host has certainly joined a group, `group_names` keeps its value from the inventory, and gets a note.
+      // `undecidedAt` makes a value that only a run knows.
       const hasJoined = findMembership(step, host).joined.groups.length > 0;
       return hasJoined ? (nodeOf(value) ?? undecidedAt(step.node)) : undefined;
     },

@@ -89,6 +89,7 @@ function gateOf({ scope }: Step): Condition | undefined {
  * are left out.
  */
 export function listWorkOutside(run: PlayRun, host: string): readonly Step[] {
+  // `use` is the use of a role that a step belongs to. `listSteps` parses only those files that its test accepts.
   const isOutside = ({ use }: Step): boolean => use === undefined;
   const list = (): readonly Step[] =>
     listSteps(run.steps, (_source, step) => isOutside(step)).filter(
@@ -119,6 +120,7 @@ export function startOf(run: PlayRun, host: string): Step {
     !step.isHandler && (isWork(step) || isUnparsedFileWithWork(step)) && mayReach(step, host);
   const first =
     outside.find(({ isHandler }) => !isHandler) ?? steps.find(mayStartWork) ?? endOf(run);
+  // The step depends on the host only through `outside` and `first`, so these two identify it in the cache.
   return interpreter.keep(outside, first, (): Step => {
     const start = itemAt(steps, 0);
     const vars = combineTaskVars(outside.map(listTaskVars));
@@ -161,6 +163,7 @@ function combineTaskVars(lists: readonly Scope['params'][]): readonly VarsSource
 
 /** The variables of a task in each iteration of its loop. */
 export function listRounds(step: Step, host: string): readonly Variables[] {
+  // A `TaskStep` is just a step that has a `task`.
   return step.task
     ? mapIterations(step as TaskStep, host, (variables) => variables)
     : [variablesAt({ step, host })];

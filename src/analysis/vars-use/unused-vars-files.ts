@@ -68,7 +68,8 @@ function checkEntry(search: UnusedSearch, entry: string): readonly UnusedFile[] 
   // For a group, any further extension is dropped too. For a host it may be part of the name, as in `db.example.org`.
   const stem =
     folder.kind === 'group_vars' ? withoutEndings.replace(/\.[^.]*$/, '') : withoutEndings;
-  // The groups or hosts that the entry may be meant for. `findOwner` drops an extension that Ansible reads.
+  // The groups or hosts that the entry may be meant for. `findOwner` drops an extension that Ansible reads. For
+  // `group_vars/web.prod.ini`, it drops nothing, `withoutEndings` is `web.prod`, and `stem` is `web`.
   const possibleOwners = [entry, folder.findOwner(entry), withoutEndings, stem];
   const exists = (name: string): boolean =>
     owners[folder.kind].has(name) || (folder.kind === 'host_vars' && controllerNames.has(name));
@@ -122,6 +123,7 @@ function checkOwnerless(
   const findPossibleUse = (): string | undefined => {
     const unread = owners.findUnread?.(folder.kind, name);
     if (unread !== undefined) return `${unread} provides it`;
+    // `findExpectation` finds the mentions of the name that the header lists, such as one in a Vagrantfile.
     if (!isMistake) return (providers.find(Boolean) ?? use.findExpectation(name))?.reason;
     return reader && (reader.span ? `${lineOf(reader.span)} loads it` : 'a link leads to it');
   };

@@ -64,8 +64,10 @@ export function checkCall(vocabulary: Vocabulary, call: CheckedCall): readonly W
   if (!call.module.startsWith('ansible.builtin.') && mayBeAdded(project, 'module', module))
     return [];
   const mayBeOtherModule = mayBeInCollection && oftenInCollections.has(module);
-  // `tabled` means that our tables cover the installed version. An `older` one may still have a removed word.
+  // `tabled` means that our tables cover the installed version.
   if (core.age === 'tabled' && !mayBeOtherModule) return wrongArguments;
+  // The module may take words that our tables lack. So only likely typos count, and removed words, unless the installed
+  // version is `older` than the tables and may still have them.
   return wrongArguments.filter((wrong) =>
     wrong.history === 'removed' ? core.age !== 'older' : isNearMiss(wrong),
   );
@@ -150,7 +152,7 @@ function spellChoice(value: Literal): string {
 /** An argument that takes a list also takes its items with commas between them. */
 function isChoice(value: Literal, choices: readonly string[]): boolean {
   const word = spellChoice(value);
-  // The value was a boolean, and any spelling of it among the choices will do.
+  // `spellChoice` changes only a boolean, into `yes` or `no`. Any spelling of that among the choices will do.
   if (word !== value)
     return spellingsOf[word as 'yes' | 'no'].some((spelling) => choices.includes(spelling));
   return choices.includes(word) || word.split(',').every((item) => choices.includes(item));

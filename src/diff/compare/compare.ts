@@ -41,6 +41,8 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
   const isConversion =
     old.documents.length > 0 && current.documents.length > 0 && isTyped.old !== isTyped.new;
   const renames: TagRenames = isConversion ? new Map() : findTagRenames(resolved);
+  // `compareAddedHosts`, `compareGroupVariables` and `compareMemberOrder` are given the changes found before them, so
+  // that they do not report the same edit again.
   const variables = compareVariables(sides, pairs, renames);
   const ofAddedHosts = compareAddedHosts(sides, {
     matches,

@@ -75,7 +75,13 @@ function spanOfField({ documents }: Side, tag: Tag, key: string): Span {
   return spanAtKeys(documents, tag.source.path, ['tags', tag.name, key]) ?? tag;
 }
 
-/** Finds the hosts that gain or lose a tag, and those that keep it, but begin or cease to list it themselves. */
+/**
+ * Finds the hosts that gain or lose a tag, and those that keep it, but begin or cease to list it themselves. If `web`
+ * includes `base`, the two inner loops find these edits of a host:
+ *
+ *     tags: []           →  tags: [web]    # it gains `web`, and `base` through the chain `web`, `base`
+ *     tags: [web, base]  →  tags: [web]    # it keeps `base`, but no longer lists it
+ */
 function compareMembers(sides: Both<Side>, pairs: readonly HostPair[], newName: NewName): Change[] {
   const tags = mapBoth(sides, ({ resolved }) => resolved.inventory.tags);
   const listUnsharedTags = memoizePairs((old: readonly Tag[], current: readonly Tag[]) =>
@@ -86,12 +92,16 @@ function compareMembers(sides: Both<Side>, pairs: readonly HostPair[], newName: 
     const tagsOnOneSide = listUnsharedTags(pair.old.tags, pair.new.tags);
     // The names of the tags that the host lists itself.
     const listed = mapBoth(pair, ({ host }) => host.definition.tags.names);
-    // A chain leads from a tag that the host lists, through `includes`, to the given tag.
-    const chains = mapBoth(listed, (names, side) => once(() => includeChains(names, tags[side])));
+    // A chain leads from a tag that the host lists, through `includes`, to a given tag. Few hosts need one, so the
+    // function that finds them is built at its first use.
+    const chainFinders = mapBoth(listed, (names, side) =>
+      once(() => includeChains(names, tags[side])),
+    );
     // The tags that the host has on one side only. `addHost` gives all hosts with the same key one shared change.
     for (const side of ['new', 'old'] as const)
       for (const tag of tagsOnOneSide[side]) {
-        const chain = chains[side]()(tag);
+        const findChain = chainFinders[side]();
+        const chain = findChain(tag);
         addHost(changes, [side, tag.name, ...chain].join(' '), pair.new, () => ({
           ...createMembershipChange(
             'tag',
@@ -114,7 +124,7 @@ function compareMembers(sides: Both<Side>, pairs: readonly HostPair[], newName: 
           createListingChange(
             name,
             pair.new,
-            side === 'new' ? undefined : listIncluders(chains.new()(tag)),
+            side === 'new' ? undefined : listIncluders(chainFinders.new()(tag)),
           ),
         );
       }

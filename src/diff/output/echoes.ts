@@ -44,6 +44,11 @@ export function withoutEchoes(whole: MergedReview): MergedReview {
   // change, they show that effect already.
   const withoutDerived = <Item>(item: Item): Item =>
     hasEffects ? { ...item, derived: undefined } : item;
+  const isEcho = (task: ShownTask): boolean =>
+    repeatsConnectionChange(task) ||
+    // "Fails" already names the file that could not be read.
+    (isUnknown(task) && unloadedFiles.has(task.name ?? '')) ||
+    (hasEffects && isSpecCheck(task));
   return {
     ...merged,
     reviews: merged.reviews.map((review) => ({
@@ -60,12 +65,7 @@ export function withoutEchoes(whole: MergedReview): MergedReview {
           .map(withoutDerived),
       },
     })),
-    tasks: merged.tasks.filter(
-      (task) =>
-        !repeatsConnectionChange(task) &&
-        !(isUnknown(task) && unloadedFiles.has(task.name ?? '')) &&
-        !(hasEffects && isSpecCheck(task)),
-    ),
+    tasks: merged.tasks.filter((task) => !isEcho(task)),
     // A file that is named elsewhere is not listed as "not compared" too.
     doubts: merged.doubts.filter(
       (doubt) =>
@@ -130,6 +130,7 @@ function createConnectionTest(merged: MergedReview): (task: ShownTask) => boolea
 function foldAddedHosts(merged: MergedReview): MergedReview {
   const foldedHosts = new Set(namesOf(listHostChanges(merged).filter(isAddedOrRemoved)));
   if (foldedHosts.size === 0) return merged;
+  // Takes the folded hosts out of an item, and drops the item if it had no other hosts.
   const keepOtherHosts = <Item extends { readonly hosts?: readonly string[] | undefined }>(
     item: Item,
   ): readonly Item[] => {
@@ -148,13 +149,12 @@ function foldAddedHosts(merged: MergedReview): MergedReview {
       );
     const changes = {
       ...review.changes,
-      hosts: hosts.map((group) => ({ ...group, plays: listPlays(group.changes[0]) })),
+      hosts: hosts.map((row) => ({ ...row, plays: listPlays(row.changes[0]) })),
       notices: notices.flatMap(keepOtherHosts),
-      // What a host sets itself comes and goes with it. An edited value of a group stays, even if only new hosts get it.
-      variables: variables.flatMap((group) =>
-        review.comparesTasks && group.cause?.kind.startsWith('host')
-          ? keepOtherHosts(group)
-          : group,
+      // The `cause` of a row says where its values are set. What a host sets itself, as in `host_vars`, comes and goes
+      // with that host. An edited value of a group stays, even if only new hosts get it.
+      variables: variables.flatMap((row) =>
+        review.comparesTasks && row.cause?.kind.startsWith('host') ? keepOtherHosts(row) : row,
       ),
     };
     return { ...review, changes };

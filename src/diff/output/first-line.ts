@@ -42,7 +42,7 @@ export function describeVerdict(
   quote: Quote,
 ): string {
   // The gate is `--fail-on`. Its verdict does not count if the command fails with exit code 2.
-  const passes = verdict.gate === 'passes' && verdict.exitCode !== 2;
+  const gatePasses = verdict.gate === 'passes' && verdict.exitCode !== 2;
   const warningCount = unite(
     merged.warnings,
     ({ code, subject, place }) => `${code} ${subject ?? place.text}`,
@@ -77,19 +77,21 @@ export function describeVerdict(
     uncompared.length > 0 &&
       `${nameSome(uncompared.map(quote))} ${plural(uncompared.length, 'was', 'were')} not compared`,
   ];
-  if (verdict.outcome === 'equal' && !passes && warningCount === 0) {
+  // If nothing differs and there is nothing to say about a gate, the line is "no differences", with any caveats.
+  if (verdict.outcome === 'equal' && !gatePasses && warningCount === 0) {
     const noDifferences = merged.doubts.some(({ weight }) => weight === 'assumption')
       ? 'no differences in what could be read'
       : 'no differences';
     return caveats.some(Boolean) ? joinSentences([noDifferences, ...caveats]) : noDifferences;
   }
   const noFindingsText = findings.length === 0 && describeNoFindings(merged, verdict);
-  return joinSentences([passes && 'The gate passes', ...findings, noFindingsText, ...caveats]);
+  return joinSentences([gatePasses && 'The gate passes', ...findings, noFindingsText, ...caveats]);
 }
 
 /** Empty unless a limit on the work has stopped the comparison. */
 function describeUnseenHosts(merged: MergedReview): string {
   const { length } = unite(merged.tasks, (task) => {
+    // Such an entry has the hosts that were left out. They do not count if `--fail-on` still checked them for failures.
     const limit = findUncertainty(task, 'over limit');
     return limit && limit.gate !== 'checked' ? task.hosts : [];
   });

@@ -106,11 +106,14 @@ function cut(block: Block, room: number): { readonly text: string; readonly omit
  * ones share the rest equally. The first section has the failures, and stays whole if it needs at most a quarter of
  * the room. If there are too many sections, those in the middle get nothing, since the last two have what is not
  * known and the runs.
+ *
+ * With a room of 4000, the lengths 500, 200, 5000 and 9000 get the shares 500, 200, 1650 and 1650.
  */
 function shareRoom(lengths: readonly number[], room: number): readonly number[] {
   const [first = 0] = lengths;
   const reserved = first <= room / 4 ? first : 0;
   const laterSections = [...lengths.entries()].slice(1);
+  // The first step chooses the sections that get any room, and the second divides the room among them.
   let free = room - Math.max(reserved, Math.min(first, minSectionLength));
   // Each admitted section takes its minimum from `free`, the last two sections first.
   const admitted: [index: number, length: number][] = [];

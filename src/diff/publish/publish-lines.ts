@@ -85,11 +85,7 @@ export function publishLines(
     if (lines.length >= maxLines) break;
     // The context is printed above a hunk. It names the section of the file and the Jinja branch that the hunk is in.
     const context = findContext[hunk[0].key](hunk[0].index);
-    // An ellipsis ends a branch, so that the lines after it do not seem to be in it.
-    if (
-      context.text !== previousContext.text &&
-      (context.text !== '' || previousContext.isInBranch)
-    )
+    if (needsContextLine(context, previousContext))
       lines.push({ sign: ' ', text: escapeControls(context.text) || '…' });
     previousContext = context;
     const firstLines = sideKeys.flatMap((key) =>
@@ -109,6 +105,13 @@ export function publishLines(
   const hiddenRemark =
     hiddenNames.size === 0 ? '' : `${nameSome(hiddenNames, 4)} changed (not shown)`;
   return { lines, hiddenRemark };
+}
+
+/** Whether a hunk gets a line above it: its context, or `…` if that is empty. */
+function needsContextLine(context: Context, previous: Context): boolean {
+  if (context.text === previous.text) return false;
+  // After a hunk in a Jinja branch, the `…` shows that the next lines are no longer in that branch.
+  return context.text !== '' || previous.isInBranch;
 }
 
 /** Of the lines that one hidden value fills alone, such as those of a key file, this keeps only the first. */
@@ -137,9 +140,9 @@ function joinAlike(
   maxWhole: number,
   noteHidden: (line: ShownLine) => void,
 ): readonly ChangeLine[] {
-  const texts = mapBoth({ old: lines, new: lines }, (all, key) =>
-    all.flatMap((line) => (line.key === key ? line.text : [])),
-  );
+  const textsOf = (key: ShownLine['key']): readonly string[] =>
+    lines.flatMap((line) => (line.key === key ? line.text : []));
+  const texts = { old: textsOf('old'), new: textsOf('new') };
   return lines.flatMap((line): ChangeLine | [] => {
     const { key, text, hidden } = line;
     const otherSideTexts = texts[otherOf(key)];
@@ -148,8 +151,8 @@ function joinAlike(
       noteHidden(line);
       return addIfNew(joinedTexts, text) ? { sign: '~', text: escapeLine(text) } : [];
     }
-    // A long line is cut where it differs from its counterpart. That is the line in the same position, unless the sides
-    // have different numbers of lines and one starts in the same way.
+    // `contrast` cuts a long line around its differences from its counterpart, the line in the same position on the
+    // other side. If the sides have different numbers of lines, a line that starts in the same way is preferred.
     const start = text.slice(0, maxWhole / 2);
     const similar =
       otherSideTexts.length === texts[key].length

@@ -52,11 +52,11 @@ export function weighValues(
     .toSorted((a, b) => Number(isDefault(a)) - Number(isDefault(b)))
     .flatMap((value) => {
       if (!counted.has(value)) return value.possibles.map(markAsLosing);
-      // A default such as `""` may be filled in wherever it matters, if some host has a higher kind of definition. The
-      // value is then not certainly false, and loses its `isTrue: false`.
       const isOfHighestKind = rankings.every(
         ([first = value]) => first.definition.kind === value.definition.kind,
       );
+      // Otherwise some host gets a higher kind of definition, as when `group_vars` fills in a role's default of `""`.
+      // That may happen wherever the value matters, so the value is no longer certainly false.
       return value.possibles.map((possible) =>
         isOfHighestKind || possible.isTrue ? possible : { ...possible, isTrue: undefined },
       );
@@ -77,10 +77,12 @@ function listRankings(
   const candidatesOfHosts = isRunNeeded ? listCandidates() : [];
   if (candidatesOfHosts.some((candidates) => candidates.length > 0))
     return candidatesOfHosts.flatMap((candidates) => toRankings(candidates, values));
-  // If a play does run the task, and has given it no value, then a value that needs a run has not reached it.
-  const mayReachTask = ({ definition }: TypedValue): boolean =>
-    areAllSound ||
-    (runsWith(definition) && !(candidatesOfHosts.length > 0 && needsRun(definition)));
+  const mayReachTask = ({ definition }: TypedValue): boolean => {
+    if (areAllSound) return true;
+    if (!runsWith(definition)) return false;
+    // If a play does run the task, and has given it no value, then a value that needs a run has not reached it.
+    return candidatesOfHosts.length === 0 || !needsRun(definition);
+  };
   return [values.filter(isLoaded).filter(mayReachTask)];
 }
 

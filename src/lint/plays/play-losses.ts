@@ -74,10 +74,12 @@ export function findLosses(
     );
     const confirmLoss = confirmerIn(scope, contested);
     for (const name of contested)
+      // For `port`, the entry in `group_vars/web.yml` may win on some hosts, and one in `host_vars` on another.
       for (const [variable, hosts] of groupHostsByWinner(certainHosts)(name)) {
         const { play } = scope;
         // Only the first play that loses a value is reported.
-        if ((losses.get(variable)?.play ?? play) !== play) continue;
+        const earlierLoss = losses.get(variable);
+        if (earlierLoss && earlierLoss.play !== play) continue;
         const read = findRead(scope, name);
         // The rival is the value of the play or role that certainly replaces this one.
         const rival = read && findRival(above, variable, combines);
@@ -93,14 +95,14 @@ export function findLosses(
         for (const host of losingHosts) memo(losses, variable, createLoss).hosts.add(host);
       }
   }
+  if (losses.size === 0) return losses;
   // A second pass sets `isUsedByAPlay` if some scope reads a lost value, and has no rival for it.
   const lostNames = new Set([...losses.keys()].map(({ name }) => name));
-  for (const { scope, above, hosts } of lostNames.size === 0 ? [] : listViews())
+  for (const { scope, above, hosts } of listViews())
     for (const name of listSetByInventory(hosts).filter((candidate) => lostNames.has(candidate)))
       for (const variable of groupHostsByWinner(hosts)(name).keys()) {
         const loss = losses.get(variable);
-        // Only a value that is lost, and that no scope has been found to see yet, is of interest.
-        if (loss?.isUsedByAPlay !== false || findRead(scope, name) === undefined) continue;
+        if (!loss || loss.isUsedByAPlay || !findRead(scope, name)) continue;
         loss.isUsedByAPlay = findRival(above, variable, combines) === undefined;
       }
   return losses;

@@ -55,6 +55,7 @@ export function groupBy(step: TaskStep): void {
       ...possibleParents.map((name) => toJoin(step, name)),
     ];
   });
+  // The joins of all hosts that get to the task. Hosts that are alike share a list, which the inner set keeps once.
   const listJoinsOfAllHosts = sharing.once(() => [
     ...new Set([...new Set(listArriving(step).map(joinsOf))].flat().map(({ change }) => change)),
   ]);
@@ -66,8 +67,8 @@ export function groupBy(step: TaskStep): void {
   const listInventoryLinks = sharing.once(() =>
     listLinks().filter(({ group = '' }) => hosts.read().groups.has(group)),
   );
-  // If a group of the inventory gets a parent, its members may get that parent too, without running the task.
-  // `ownDoubt` marks a change that may not happen.
+  // Once any host has run `group_by: {key: web, parents: [linux]}`, the hosts that the inventory has in `web` are in
+  // `linux` too, without running the task. `ownDoubt` marks such a join as one that may not happen.
   const withMembers: Effects<Join> = (host) => [
     ...joinsOf(host),
     ...listInventoryLinks()
@@ -249,6 +250,7 @@ function toJoin(
 ): Join {
   const key = [text, isCertain, ...parents.map((parent) => parent.text)].join('\n');
   return step.run.interpreter.keep(step, key, () => {
+    // Ansible may change a name, as `my group` to `my-group`. The first pattern of the group has that spelling.
     const spell = (name: string): string => describeGroup(step, name).patterns[0]?.join('') ?? name;
     return {
       ...describeGroup(step, text),

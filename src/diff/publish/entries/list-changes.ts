@@ -150,6 +150,7 @@ function joinDescriptions(items: readonly [Described, ...Described[]]): CallDesc
 
   // A new failure takes precedence, so that the entry keeps it.
   const first = descriptions.find(isNewFailure) ?? items[0].description;
+  // Each item may have another part that could not be read, so these reasons are joined.
   const reasons = descriptions.flatMap(
     (item) => (findUncertainty(item, 'unread part') && item.reason) ?? [],
   );
@@ -186,17 +187,19 @@ function createDescriber({
     // `describeDifference` reads.
     const otherInputs = [
       hasMoved,
-      suspects,
-      isOfRole,
-      difference.isRepeat,
+      suspects, // The changed names that an unevaluated part of the calls may read.
+      isOfRole, // The call comes or goes with its whole role or play.
+      difference.isRepeat, // The other side has that role in another play.
       isInFiles(difference),
-      editedCondition !== undefined,
-      difference.hasOtherEntry,
+      editedCondition !== undefined, // The other side has the task under another `when`.
+      difference.hasOtherEntry, // Both sides also get to the task through another entry of its role.
+      // The `fellow` is another item of the same loop on the other side. If it is unknown, it may be this item.
       difference.fellow && mayBeAnyItem(difference.fellow),
       difference.host === otherHost,
-      describeSwitches(difference, call),
+      describeSwitches(difference, call), // The remark that the task runs only with a variable from `-e`.
       JSON.stringify(difference.failure),
     ];
+    // A `move` is a new order between hosts. The key lacks it, so its description is not cached.
     const description = difference.move
       ? describe()
       : memo(descriptions(call, calls.old ?? call), otherInputs.join(), describe);

@@ -77,12 +77,15 @@ export function pairChangedWrites(
       componentStep: components?.stops[key][0]?.step,
       hasPlaybook: (path) => hasPlaybook(sides[key].identify(path)),
     };
+    // Only the changed paths are rendered. Every file of tasks is searched, but only for the tasks whose `dest` may be
+    // one of these paths. `isCompared` also finds what the unknown parts of a content depend on.
     const question = {
       isCompared: true,
       isWanted: (path: string) => paths.has(path),
       tasks: { hasFile: () => true, hasStep: chooseByDestination(within.paths) },
       within,
     };
+    // A renamed host has its former name on the old side. Its files get the new name, so that they find their pairs.
     return listHostFiles(plays, question, sides[key].plays())
       .filter(({ host, path }) => pathsByHost.get(host)?.paths.has(path))
       .map((file) => ({ ...file, host: newNames.get(file.host) ?? file.host }));
