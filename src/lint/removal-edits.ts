@@ -182,8 +182,13 @@ function emptied(
 }
 
 /**
- * Computes the ranges to delete from a block map. Works backwards, because a comment is removed
- * only if all keys directly below it are removed. `removed` has the positions in `entries`, ascending.
+ * Computes the ranges to delete from a block map. `removed` has the positions in `entries`, ascending. A comment is
+ * removed only if all keys directly below it are, so the keys are handled from the last to the first:
+ *
+ *     vars:
+ *       # Ports
+ *       http: 80      # if only `http` goes, a kept key follows it (`isFollowed`), and the comment stays
+ *       https: 443    # if this key has gone before, nothing follows `http`, which then takes the comment along
  */
 function blockRanges(
   text: string,
@@ -191,7 +196,7 @@ function blockRanges(
   removed: readonly number[],
 ): RangeEdit[] | undefined {
   const ranges: (RangeEdit & { readonly isFirst: boolean })[] = [];
-  // The position of the key that was handled last, provided that no remaining line follows it directly.
+  // The position from which all keys are removed, down to the next blank line or the end of the map.
   let removedFrom: number | undefined;
   for (const position of removed.toReversed()) {
     const key = entries[position];

@@ -37,7 +37,8 @@ import { groupedBy } from '../base/data/grouped-by.js';
 export function findUnusedTags(linted: Linted): RuleFinding[] {
   if (!hasHosts(linted)) return [];
   const { tags, ansible } = inventoryOf(linted);
-  const { groups } = linted.resolution.resolved;
+  // The groups that expressions in the inventory create, with their parents. The group of a tag may be among them.
+  const { groups: constructedGroups } = linted.resolution.resolved;
   // These tests also ask the neighbours, which are the other inventories that read the same files.
   const isUnused = createUnusedTest(linted, listTagsOfHosts);
   const isInPattern = inAnyInventory(linted, listTagsInPatterns);
@@ -45,11 +46,12 @@ export function findUnusedTags(linted: Linted): RuleFinding[] {
     (tag) =>
       isUnused(tag) &&
       !isInPattern(tag) &&
-      !groups.has(tagGroup(tag.name, ansible)) &&
+      !constructedGroups.has(tagGroup(tag.name, ansible)) &&
       !mattersToAddedHosts(linted, tag),
   );
   const isAmended = inAnyInventory(linted, listAmendedTags);
   const includersOf = includersByName(unused);
+  // A source that Ansible is set up to read together with this inventory.
   const [otherSource] = unused.length === 0 ? [] : linted.findOtherSources();
   /** Returns the help for a tag that `--fix` must not remove, and undefined if removing it is safe. */
   const findCaution = (tag: Tag, includers: readonly Tag[]): string | undefined => {

@@ -82,7 +82,7 @@ export function listHostFiles(
   question: FileQuestion,
   ofServices = plays,
 ): readonly HostFile[] {
-  const { host: onlyHost, tasks = allTasks, within } = question;
+  const { host: onlyHost, within } = question;
   const catalog = openCatalog(plays, question);
   const { hosts } = catalog.interpreter.hosts.read();
   const files = new Map<string, GrowingFile>();
@@ -112,16 +112,8 @@ export function listHostFiles(
       .some((entry) => entry.kind === 'call' && leadsToAny(entry, paths))
       ? catalog.callsOf(step)(host)
       : [];
-  for (const planned of catalog.planned.filter(mayWrite)) {
-    const steps = listSteps(
-      planned.run().steps,
-      (source, step) =>
-        mayWriteFiles(source) && (within !== undefined || tasks.hasFile(source, step)),
-    );
-    const writers = steps
-      .filter(writesFiles)
-      .filter((step) => within?.calls.has(step) === true || tasks.hasStep(step));
-    for (const step of writers)
+  for (const planned of catalog.planned.filter(mayWrite))
+    for (const step of listWriters(planned, question))
       for (const host of listRunners(step, onlyHost, within?.hosts)) {
         // Without `within`, every writer is evaluated. With it, the caller has the calls or decides how to get them.
         const entries =
@@ -131,10 +123,22 @@ export function listHostFiles(
         // Playbooks that the user has named run one after another, and so write the same files.
         addEntries(plays.project.isNamed ? '' : planned.playbook, host, entries);
       }
-  }
   for (const [host, entries] of listServiceCalls(openCatalog(ofServices, question), question))
     addEntries('', host, entries);
   return [...files.values()];
+}
+
+/** The `template` and `copy` tasks of a play that are among the chosen `tasks`, or that the caller has evaluated. */
+function listWriters(
+  planned: PlannedPlay,
+  { tasks = allTasks, within }: FileQuestion,
+): readonly TaskStep[] {
+  // An evaluated task may be in any file, so with `within`, every file that may write is parsed.
+  const isWorthParsing: FileTest = (source, step) =>
+    mayWriteFiles(source) && (within !== undefined || tasks.hasFile(source, step));
+  return listSteps(planned.run().steps, isWorthParsing)
+    .filter(writesFiles)
+    .filter((step) => within?.calls.has(step) === true || tasks.hasStep(step));
 }
 
 /**

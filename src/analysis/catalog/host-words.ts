@@ -93,6 +93,7 @@ function wordsOfRead({ name = anyVariable, isOfSameHost }: HostvarsRead): Words 
  * of a host, another may read anything through that name, so `anyOfOtherHosts` is added.
  */
 export function withSharedHosts(words: Words): Words {
+  // Each name in Jinja code is a word, so a template with `{% include … %}` has the word `include`.
   const isShared =
     words.includes(boundHost) &&
     ['include', 'import', 'extends'].some((word) => words.includes(word));
@@ -132,7 +133,8 @@ type ScannedRead = { readonly kind: 'name'; readonly name: string } | { readonly
 export function scanReadsOfHosts(code: string): readonly ScannedRead[] {
   if (!code.includes('hostvars')) return [];
   const chains = code.match(extractedRead) ?? [];
-  // The code without the reads whose names are known.
+  // The code without the reads whose names are known. Such a read loses only its first word, since there may be another
+  // in its brackets, as in `hostvars[hostvars[a][b]].port`.
   const rest = code
     .replaceAll(extractedRead, '')
     .replaceAll(fixedRead, (read) => read.slice('hostvars'.length));

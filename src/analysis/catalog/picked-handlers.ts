@@ -108,7 +108,14 @@ interface HandlerFacts {
  */
 type Picker = (notified: string, time: number) => ReadonlyMap<Step, boolean>;
 
-/** `handlers` are those of one flush, in their order. */
+/**
+ * `handlers` are those of one flush, in their order. The picker goes through them in Ansible's order of preference. If
+ * these three have the name `restart`, then `notify: restart` gives:
+ *
+ *     that of a role that only may be included    true, but it is no winner, since it may not be loaded
+ *     that of the play                            false, since the first may take its place; it is the winner
+ *     that of a role in `roles`                   nothing, since the winner hides it
+ */
 export function createPicker(handlers: readonly Step[], facts: HandlerFacts): Picker {
   const ranked = listBlocks(handlers)
     .toReversed()
@@ -176,6 +183,7 @@ export function findCounterparts(steps: readonly Step[]): ReadonlyMap<Step, Step
   // `uses` are the steps of one written handler, one for each use of its role.
   for (const uses of groupedBy(namedInRoles, ({ node }) => node).values())
     for (const equalUses of uses.length < 2 ? [] : groupedBy(uses, keyOf).values()) {
+      // A handler that includes a file has several steps. Those of each earlier use are matched by their position.
       const stepsOfLastUse = stepsByHandler.get(equalUses.at(-1) ?? equalUses[0]);
       for (const handler of equalUses.slice(0, -1))
         for (const [index, step] of stepsByHandler.get(handler)?.entries() ?? []) {

@@ -65,7 +65,8 @@ export function traceArguments({ engine, scopes, step, host, openScope }: StepJo
         : optionsOf(value).every((node) => plainlyFits(node, option));
     if (fits) return [];
     const traced = engine.evaluate(() => scopes.traceValue(openScope(), key, template));
-    // The inputs are the name of the option and all that its value reads, or `anything` if that is too much work.
+    // The inputs are the name of the option, of which `decisive` makes an input, and all that its value reads.
+    // `anything` stands for the latter if it is too much work to trace.
     return [decisive(key, key), traced ?? anything];
   };
   const unknownParameters = entriesOf(step.use?.params).filter(
@@ -94,20 +95,29 @@ export function findRefusedOption(viewpoint: Viewpoint): Fault | undefined {
     const written = variables.read(key);
     // An option with `aliases` may be set under another name.
     if (written.kind !== 'known' || nodeAt(option, 'aliases')) continue;
-
-    // A known value without a node means that the variable is not set.
-    const value = written.node && readOption(variables, key, templateAt(option, `{{ ${key} }}`));
-    const flaw = value?.kind === 'known' && value.node ? findFlaw(value.node, option) : undefined;
-    const isRefused = written.node ? flaw !== undefined : isRequired(option);
-    if (!isRefused) continue;
+    const flaw = explainRefusal(variables, key, option, written.node);
+    if (flaw === undefined) continue;
     // An unread file may set the variable, but it cannot override a parameter of the role.
     if (!nodeAt(step.use?.params, key) && hasUnread(step, host)) continue;
-    const message = `\`${key}\` ${flaw ?? 'is not defined, and is required'} by the \`argument_specs\` of role \`${step.use?.role.name ?? ''}\``;
+    const message = `\`${key}\` ${flaw} by the \`argument_specs\` of role \`${step.use?.role.name ?? ''}\``;
     return expressionFault(message, written.node ?? option, {
       missingNames: written.node ? [] : [key],
     });
   }
   return undefined;
+}
+
+/** Why Ansible refuses the variable of an option, if it does. `written` is undefined if the variable is not set. */
+function explainRefusal(
+  variables: Variables,
+  name: string,
+  option: Node,
+  written: Node | undefined,
+): string | undefined {
+  if (written === undefined)
+    return isRequired(option) ? 'is not defined, and is required' : undefined;
+  const value = readOption(variables, name, templateAt(option, `{{ ${name} }}`));
+  return value.kind === 'known' && value.node ? findFlaw(value.node, option) : undefined;
 }
 
 /**

@@ -117,6 +117,8 @@ export function listStops(run: PlayRun): readonly Stop[] {
 
 /**
  * The handlers that never run although a task notifies their name, because Ansible always picks another with that name.
+ * If the roles `web` and `db` both have a handler `restart`, and a task notifies it, that of the earlier role is
+ * replaced, unless a topic in its `listen` still reaches it.
  */
 function listReplaced(
   finalHandlerSteps: readonly Step[],
@@ -127,7 +129,8 @@ function listReplaced(
   // The handlers that share their name with another.
   const rivals = [...groupedBy(handlers, writtenName).values()].filter(({ length }) => length > 1);
   if (rivals.length === 0) return new Set();
-  // Maps each notified name to the time of its earliest notification, which may reach the most handlers.
+  // Maps each notified name to the time of its earliest notification, which may reach the most handlers. The steps are
+  // reversed because the last entry for a name wins in a `Map`.
   const firstNotified = new Map(
     steps.toReversed().flatMap((step) => listNotified(step).map((name) => [name, step.time])),
   );
@@ -210,6 +213,7 @@ export function listGiven({ task }: Step, entry: Node | undefined): MapNode['ent
 function makeGapCall(job: StepJob, gap: Gap): Call {
   const { engine, scopes, sources, step, host } = job;
   const entry = entryOf(gap, step);
+  // The entry of a missing role has no step of its own, so its keywords, such as `become`, are added to this one.
   const withEntry = entry ? { ...step, scope: withKeywords(step.scope, entry) } : step;
   const evaluate = (): Partial<Call> => {
     const scope = job.openScope();
@@ -221,9 +225,10 @@ function makeGapCall(job: StepJob, gap: Gap): Call {
     ];
     const conditions: OpenCondition[] = doubts.flatMap((doubt) => {
       // The verdict is a boolean, or else the *inputs* of the condition: the values on which it depends, which `diff`
-      // compares. A false condition stays, since the missing code may set the variables that it tests.
+      // compares. A false condition stays, with its own text as input, since the missing code may set what it tests.
       const verdict = doubt.when ? scopes.decide(scope, doubt.when.node) : [];
-      return verdict === true ? [] : { ...doubt, inputs: verdict || [decisive('', doubt.written)] };
+      if (verdict === true) return [];
+      return { ...doubt, inputs: verdict === false ? [decisive('', doubt.written)] : verdict };
     });
     if (entry && needsTags(entry))
       conditions.push({ kind: 'never', written: '--tags names it', inputs: [] });
@@ -284,6 +289,7 @@ export function mayBeNotified(
   return stops.some(({ step: notifier, missed }) => {
     // What could not be read may notify any handler.
     if (missed) return missed.isMetBy(host);
+    // Only a task has such names, so the cast is safe. `findTaskDoubts` is undefined if the host certainly skips it.
     const names = listNotified(notifier);
     return (
       names.length > 0 &&

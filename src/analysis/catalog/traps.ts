@@ -184,8 +184,9 @@ function findSkippedSetters(
       const setter = findLastSetter(reader.step, name, registering);
       // The tags may leave out the setter itself, or an include around it.
       const skipped = setter && listChain(setter).find((step) => isSelected(step) === 'no');
-      if (name === '' || setter === undefined || skipped === undefined || !addIfNew(reported, name))
-        return [];
+      if (name === '' || setter === undefined || skipped === undefined) return [];
+      // A later reader of the same variable is not named.
+      if (!addIfNew(reported, name)) return [];
       const how = registering.includes(setter) ? 'registers' : 'sets';
       return {
         kind: 'skipped setter',
@@ -250,7 +251,11 @@ function findSkippedGathering(plays: readonly PlayEntries[]): readonly Trap[] {
 
 /**
  * A task with `never` still runs if another of its tags is selected. That is intended for a tag that is written beside
- * `never`, or further inside. It is a trap for a tag from further out, such as that of the role around the task.
+ * `never`, or further inside. It is a trap for a tag from further out:
+ *
+ *     - tags: db                                    # `--tags db` runs the task, which is a trap
+ *       block:
+ *         - {command: wipe, tags: [never, reset]}   # `--tags reset` runs it as intended
  */
 function findNever(flags: RunFlags, reader: Call): readonly Trap[] {
   const { step, tags } = reader;
@@ -259,6 +264,7 @@ function findNever(flags: RunFlags, reader: Call): readonly Trap[] {
     readTags(step, owner),
   );
   const selects = (tag: string): boolean => tag === 'always' || flags.tags.includes(tag);
+  // Whether a selected tag stands beside the innermost `never`, or further inside.
   const isMeant = tagsOutermostFirst
     .slice(tagsOutermostFirst.findLastIndex((list) => list.includes('never')))
     .flat()

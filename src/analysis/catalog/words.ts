@@ -193,10 +193,8 @@ function createFileSearch({ files, root }: Project): FileSearch {
     // The parts of the text that may name a file, such as `app@.service` in `units/app@.service`.
     [...new Set(text.match(/[\w.@+-]+/g))].flatMap((name) => {
       const namesakes = (name.includes('.') ? byName().get(name) : undefined) ?? [];
-      const inSameRole =
-        namesakes.length < 2 || roleOf(from) === '' || leavesRole.test(text)
-          ? undefined
-          : byRole(namesakes).get(roleOf(from));
+      if (namesakes.length < 2 || roleOf(from) === '' || leavesRole.test(text)) return namesakes;
+      const inSameRole = byRole(namesakes).get(roleOf(from));
       // The files outside all roles, whose role is empty, always count.
       return inSameRole ? [...inSameRole, ...(byRole(namesakes).get('') ?? [])] : namesakes;
     });
@@ -205,6 +203,7 @@ function createFileSearch({ files, root }: Project): FileSearch {
 /** Drops the text around the tags of a template: `port={{ port }};` gives `{{ port }`. */
 function codeIn(text: string): string {
   const start = text.search(/\{[{%]/);
+  // Each part starts with a tag, and is cut after the last end of a tag in it. A part without such an end stays whole.
   const parts = start < 0 ? [] : text.slice(start).split(/(?=\{[{%])/);
   return parts
     .map(
@@ -310,6 +309,7 @@ function wordsOfLookupCall(node: JinjaNode, isFixed: (name: string | undefined) 
   // `listOpenReads` covers the lookups that pick variables by name, such as `vars` and `varnames`.
   const { variables } = describeLookup(plugin);
   if (variables === 'named' || variables === 'matched') return [];
+  // The first argument is the plugin. `spellName` gives a term as text, with a template for each computed part.
   const [path = '', secondTerm] = node.args.positional.slice(1).map(spellName);
   if (secondTerm !== undefined) return wordsOfLookup(plugin, false);
   return plugin === 'file' && isTemplated(path)

@@ -68,6 +68,7 @@ export function affectedEnvironments(
   if (changed.length === 0) return new Map();
   // A removed file must be found to count as a dependency, so the search sees it as if it still existed.
   const system = withRemovedFiles(present.system, changed);
+  // `withRemovedFiles` returns the same object if no file was removed.
   const hasRemovals = system !== present.system;
   const files = hasRemovals ? openFiles(system, present.texts) : present;
   // Gives the changed paths that concern a dependency.
@@ -93,7 +94,7 @@ export function affectedEnvironments(
   // Then, with `readsPlays`, it also gets the changed files that any play of its project may use. A file that belongs
   // to some environment, such as its inventory, is not counted as a file of the plays.
   const isFileOfEnvironment = (path: string): boolean =>
-    changes.some(({ roles }) => (roles.get(path) ?? 'play') !== 'play');
+    changes.some(({ roles }) => roles.has(path) && roles.get(path) !== 'play');
   const listChangedPlayFiles = search.plays.among(
     readsPlays ? changed.filter((path) => !isFileOfEnvironment(path)) : [],
   );
@@ -118,6 +119,7 @@ function listDependencies(search: AffectedSearch, environment: Environment): Dep
   const ofPlays = [...new Set(readings.map((reading) => plays.ofPlaybooks(reading)))];
   const varsFolders = [...new Set(readings.flatMap((reading) => listVarsFolders(files, reading)))];
   return [
+    // A typed inventory, which has this tool's own format, and the files that it names, such as includes.
     ...typed.flatMap(({ own }) => own),
     ['inventory', listInventoryFiles(search, environment)],
     ['inventory', listRemovedSiblings(search, environment)],

@@ -90,38 +90,50 @@ function leaveLockedToAnsible(system: System, members: readonly Member[]): reado
 
 type Contents = Pick<Expansion, 'members' | 'diagnostics'>;
 
-/**
- * Searches a folder for inventories, and may add a fallback that the search does not find:
- * - In the working directory, that is the inventory which a command takes without `--recursive`. It is left out if the
- *   search has found a typed one.
- * - Any other folder may be a source itself, such as one with only the file of a plugin. It is tried if the search has
- *   found no inventory with written hosts, unless the folder is a project with inventories and a playbook.
- */
+/** Searches a folder for inventories, and may add a *fallback*: an inventory that the search does not find. */
 function expandFolder(analysis: Analysis, folder: string, request: Operands): Contents {
   const { system } = analysis.files;
   const discovered = search(analysis, folder, request);
-  // `isOnlyDynamic` marks an inventory that has nothing but scripts and the files of plugins.
-  const withWrittenHosts = discovered.filter(
-    ({ environment }) => environment.isOnlyDynamic !== true,
-  );
-  const isWorkingDirectory = folder === runFolder(system);
-  const isProject = !isWorkingDirectory && discovered.length > 0 && holdsPlaybook(system, folder);
-  const triesFallback = isWorkingDirectory
-    ? withWrittenHosts.every(({ path }) => path === undefined)
-    : !isProject && withWrittenHosts.length === 0;
-  const fallback = triesFallback
-    ? findOrdinary(system, isWorkingDirectory ? [] : [folder], request)
-    : undefined;
+  const withWrittenHosts = discovered.filter(hasWrittenHosts);
+  const fallback = findFallback(system, folder, discovered, request);
   const fallbacks = fallback && hasNewSource(fallback, withWrittenHosts) ? [fallback] : [];
   // A dynamic inventory is dropped if the fallback covers its sources. It is optional if there is a fallback, or an
   // inventory with written hosts.
   const isOptional = withWrittenHosts.length + fallbacks.length > 0;
   const kept = discovered.flatMap((member) => {
-    if (member.environment.isOnlyDynamic !== true) return member;
+    if (hasWrittenHosts(member)) return member;
     return hasNewSource(member, fallbacks) ? { ...member, isOptional } : [];
   });
   const members = [...kept, ...fallbacks];
   return { members, diagnostics: members.length > 0 ? [] : [reportEmpty(system, folder)] };
+}
+
+/** False for a dynamic inventory, which has nothing but scripts and the files of plugins. */
+function hasWrittenHosts({ environment }: Member): boolean {
+  return environment.isOnlyDynamic !== true;
+}
+
+/** The inventory that a folder may stand for, apart from those that the search has `discovered` in it. */
+function findFallback(
+  system: System,
+  folder: string,
+  discovered: readonly Member[],
+  request: Operands,
+): Member | undefined {
+  // The working directory stands for the inventory that a command takes without `--recursive`, unless the search
+  // has found a typed one there.
+  if (folder === runFolder(system)) {
+    const hasTyped = discovered.some(
+      (member) => hasWrittenHosts(member) && member.path !== undefined,
+    );
+    return hasTyped ? undefined : findOrdinary(system, [], request);
+  }
+  // Any other folder may be a source itself, such as one with only the file of a plugin. That is not tried if it
+  // is a project with inventories and a playbook, or if the search has found written hosts in it.
+  const isProject = discovered.length > 0 && holdsPlaybook(system, folder);
+  return isProject || discovered.some(hasWrittenHosts)
+    ? undefined
+    : findOrdinary(system, [folder], request);
 }
 
 /** Whether a member has a source that overlaps with none of the sources of `others`. */

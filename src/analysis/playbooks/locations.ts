@@ -138,8 +138,10 @@ export function findRole(files: ProjectFiles, name: string, search: RoleSearch):
     }
     return undefined;
   };
+  // Collections come first: the one that the name gives, or for a short name those that the play or role searches.
   const inCollection = findIn(qualified === null ? listSearched(search) : [qualified[1] ?? '']);
   if (inCollection !== undefined) return inCollection;
+  // Then the folders of roles, and last those of the depending role, the playbook and the working directory.
   const lastResorts = [...(parent ? [dirname(parent.path)] : []), folder.path, folder.config.start];
   for (const place of [...listRoleFolders(system, folder), ...lastResorts]) {
     const path = resolve(place, name);
@@ -173,6 +175,8 @@ function listSearched({
   isIncluded,
 }: RoleSearch): readonly string[] {
   if (parent !== undefined) return [parent.collection ?? [], parent.defaultCollection ?? []].flat();
+  // The default collection goes in front of the keyword's list when Ansible loads that. Only an include without such a
+  // list gets the later value.
   const defaultCollection =
     isIncluded === true && collections.length === 0 ? run?.atEnd : run?.atLoad;
   return defaultCollection === undefined || collections.includes(defaultCollection)

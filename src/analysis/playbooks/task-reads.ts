@@ -172,6 +172,7 @@ function visitCall(collector: Collector, task: MapNode, tested: Nested | undefin
   if (module !== 'debug' && module !== 'assert') return;
   const key = module === 'debug' ? 'var' : 'that';
   const argument = entries.find((entry) => entry.key === key)?.value;
+  // In `debug: var=port`, the argument is only a part of the string, in which its place is then counted.
   const line = argument && moduleValue?.kind === 'string' ? moduleValue : undefined;
   const conditions = argument ?? nodeAt(task, 'args', key);
   const reads: NameRead[] = [];
@@ -194,8 +195,13 @@ function visitCall(collector: Collector, task: MapNode, tested: Nested | undefin
 
 /**
  * Marks a read in an assertion as *asked for*, which means that the author expects the value from whoever runs the
- * play. That holds if the assertion fails without the name. `x is undefined or x > 1` does not fail. `required` has the
- * names that the assertion tests, and `tested` those of the conditions around it.
+ * play. That holds if the assertion fails without the name:
+ *
+ *     that: x > 1                      # asked for: nothing guards the read
+ *     that: x is defined               # asked for: `x` is among the `required` names, which the assertion tests
+ *     that: x is undefined or x > 1    # stays optional
+ *
+ * `tested` has the names that a `when` around the assertion tests. Without such a name, the task is skipped.
  */
 function asAsserted(
   read: NameRead,

@@ -89,6 +89,7 @@ export function openPlay(
     const { joins } = before(host);
     const borrowed = listBorrowed(host);
     if (borrowed.length > 0) return toMembership(interpreter, joins, borrowed);
+    // The pattern says something new only about a host that has joined groups, and that only may be in the play.
     if (joins.length === 0 || !usesPattern || verdictOf(host) !== 'may') return before(host);
     const required = match().listRequired(host, () => joins);
     return toMembership(interpreter, joins, required);
@@ -160,6 +161,8 @@ function decideOther(
   if (match?.namesLocalhost === true && !hosts.read().hosts.has('localhost'))
     // If the implicit `localhost` is known, it runs the play in place of `otherHost`.
     return hosts.implicit === undefined ? 'yes' : 'no';
+  // A host outside the inventory may run the play if the pattern is ignored, if the inventory may have more hosts than
+  // were read, or if `add_host` may have added one.
   const mayExist = match === undefined || !hosts.isComplete || mayHaveAddedHosts(run);
   return mayExist && listPossibleHosts().length === 0 ? 'may' : 'no';
 }

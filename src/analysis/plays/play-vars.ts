@@ -112,20 +112,22 @@ export function listVarsFiles(viewpoint: Viewpoint, names: Names): readonly Play
   const { run, play } = step;
   if (nodeAt(play.node, 'vars_files') === undefined) return [];
   const { keep, sharing, layers } = run.interpreter;
-  // Hosts that name the same files get the same stack.
   const stackOf = (askedHost: string): Stack => {
+    // The names belong to the play, so they are evaluated without the role that the step is in (its `use`).
     const sources = findVarsFiles({
       ...viewpoint,
       step: { ...step, use: undefined },
       host: askedHost,
     });
+    // Hosts that name the same files under the same conditions get the same stack.
     const key = JSON.stringify(
       sources.map(({ from, gap, condition }) => [gap?.message ?? from, condition]),
     );
     return keep(play, key, () => layers.stack(sources));
   };
-  // `noHost` stands for Ansible while it loads the play. For a real host, the search is repeated only if the groups
-  // that hosts have joined differ, so it is cached under these (`membershipAt`).
+  // `noHost` stands for Ansible while it loads the play. The cache needs no step, since the names see nothing that
+  // tasks set: `membershipAt` gives one object for all steps that see the same `group_by` and `add_host` tasks.
+  // `sharing.share` searches once for all hosts that are alike.
   const stack =
     host === noHost
       ? keep(run, listVarsFiles, () => stackOf(host))
@@ -171,7 +173,11 @@ function findVarsFiles(viewpoint: Viewpoint): readonly VarsSource[] {
 
 /**
  * The files for one entry of `vars_files`. Of a nested list, Ansible loads the first file that exists. From the first
- * name that only a run decides, each file gets a `condition`, since it only may be that first one.
+ * name that only a run decides, each file gets a `condition`, since it only may be that first one:
+ *
+ *     - - "{{ stage }}.yml"    # if only a run knows `stage`: each file that fits, with a condition
+ *       - default.yml          # gets that condition too; it certainly exists, and so ends the search
+ *       - other.yml            # is not tried
  */
 function findFirstOf(
   { play, interpreter: { project, keep } }: PlayRun,
@@ -181,8 +187,8 @@ function findFirstOf(
   const place = startOfPlay(project, play);
   const sources: VarsSource[] = [];
   let condition: string | undefined;
-  // At most one gap is returned. That of a name which may lead to more files than were listed is preferred to that of
-  // the last name tried.
+  // At most one gap is returned. A name that may lead to more files than were listed always leaves one (`openGap`). A
+  // missing file leaves one only if it is the last that was tried (`lastGap`).
   let openGap: Gap | undefined;
   let lastGap: Gap | undefined;
   for (const node of nodes) {

@@ -209,8 +209,10 @@ function listExposed(question: Question, part: keyof RoleSources): readonly Play
   if (run.exposures.length === 0 || question.host === noHost) return loadedWithPlay;
   const loadHighestFirst = (sources: readonly VarsSource[]): readonly PlayLayer[] =>
     run.interpreter.layers.load(sources, question.names).toReversed();
+  // Both collections of layers are filled from the highest to the lowest, and turned around at the end.
   const addedByIncludes: PlayLayer[] = [];
   const bottomCopies = new Set<PlayLayer>();
+  // The includes and imports that have certainly run, among those visited so far.
   const exposedLater = new Set<RoleUse>();
   // `visitChanges` goes through what earlier tasks may have done, latest first, until its callback returns true.
   visitChanges(findExposures(run, question.names), question, (exposure, isCertain) => {
@@ -299,13 +301,13 @@ function findLoads({ step, names }: Question, as: 'variables' | 'facts'): readon
 function listLoaded(writes: readonly Write<Stack>[], question: Question): readonly PlayLayer[] {
   const { names, host, wants, step } = question;
   if (writes.length === 0 || host === noHost || wants === 'written') return [];
-  // Of the files that cannot be read, a question about a value needs only one.
   const listsUnreadFiles = writes === step.run.state.unread;
   const layers = new Set<PlayLayer>();
   const possibleStacks = new Set<Stack>();
   const endsAtWinner = wants === 'value' || wants === 'options';
   // The callback gets the latest task first, and returns true once no earlier one is needed.
   visitChanges(writes, question, (stack, isCertain) => {
+    // Several tasks may load the same files, which need to be listed as possible only once.
     if (!isCertain && !addIfNew(possibleStacks, stack)) return false;
     // `giveUp` gives an unknown value if too many large files have the name to parse them.
     const unknown = endsAtWinner ? stack.giveUp?.(names?.[0] ?? '') : undefined;
@@ -315,8 +317,10 @@ function listLoaded(writes: readonly Write<Stack>[], question: Question): readon
     }
     const ofStack = stack(names).map((layer) => (isCertain ? layer : asPossible(layer)));
     for (const layer of ofStack.toReversed()) layers.add(layer);
+    // For a value, one unread file is enough, and so is a readable one that hides all earlier files.
     if (endsAtWinner)
       return listsUnreadFiles || ofStack.some((layer) => isWinner(layer) && !layer.isUnread);
+    // An explanation lists the replaced values too, and is cut short only if it is about one variable.
     return names?.length === 1 && !listsUnreadFiles && layers.size >= maxWrites;
   });
   return [...layers].reverse();
@@ -324,7 +328,11 @@ function listLoaded(writes: readonly Write<Stack>[], question: Question): readon
 
 /**
  * The layers that `set_fact`, `register` or `add_host` have set before the step, as far as the question needs them.
- * `log` has one `Write` for each such task.
+ * `log` has one `Write` for each such task. They are visited from the last to the first:
+ *
+ *     - set_fact: {port: 80}                          # visited only for an explanation (`wants` is `layers`)
+ *     - set_fact: {port: 81}                          # a winner, at which a question about the value ends
+ *     - {set_fact: {port: 82}, when: probe.changed}   # only may apply, so the search goes on
  */
 function listSetByTasks(log: Log, question: Question): readonly PlayLayer[] {
   const { names, host, wants } = question;
@@ -348,6 +356,7 @@ function listSetByTasks(log: Log, question: Question): readonly PlayLayer[] {
       if (wants === 'layers') return layers.size >= maxWrites;
       return isWinner(layer) || (wants === 'value' && layer.result?.kind === 'unknown');
     }
+    // A question about many variables never ends early, and only notes which names need no earlier write.
     if ((isWinner(layer) && layer.condition === undefined) || layer.kind === 'register')
       for (const { key } of layer.vars.entries) settled.add(key);
     return false;
@@ -364,11 +373,15 @@ function maySet({ vars, result }: PlayLayer, names: Names): boolean {
   return key !== undefined && names?.some((name) => mayBe(key, name)) === true;
 }
 
+/** The copies of a layer, by the names that remain in them, so that equal copies are one object. */
 const reducedCopies = oncePerObject((_layer: PlayLayer) => new Map<string, PlayLayer>());
 
 /**
  * Within some ranks, a map replaces an earlier one even with `hash_behaviour=merge`. This removes the replaced entries
- * from the layers.
+ * from the layers, going from the highest to the lowest:
+ *
+ *     - set_fact: {db: {port: 80}, user: a}    # becomes a copy with only `user`
+ *     - set_fact: {db: {name: shop}}           # stays; with a condition, it would not replace the earlier `db`
  */
 export function replacing(layers: readonly PlayLayer[]): readonly PlayLayer[] {
   if (layers.length < 2 || layers[0]?.combines !== 'merge') return layers;

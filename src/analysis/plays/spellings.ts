@@ -80,6 +80,7 @@ function spell(template: Template, node: ExpressionNode): Spellings {
   if (node.type === 'concat') return inSequence(spellAll(node.parts));
   if (node.type === 'filter' && ['d', 'default'].includes(shortName(node.name))) {
     const [fallback] = node.args.positional;
+    // `name | default('a')` gives `name` if that is a known text that is not empty. Otherwise it may give either.
     const given = textOf(evaluate(template, node.value));
     if (given) return [given];
     return fallback && anyOf(spellAll([node.value, fallback]));
@@ -143,6 +144,7 @@ function listValues(
       : listPossibleValues(template, node.name);
   if (node.type !== 'attribute' && node.type !== 'item') return undefined;
   const key = node.type === 'attribute' ? node.name : textOf(evaluate(template, node.key));
+  // In `files[os]`, the containers are the one known value of `files`, or else all values that it may have.
   const evaluated = evaluate(template, node.object);
   const containers = evaluated
     ? [{ node: evaluated, step: template.step }]

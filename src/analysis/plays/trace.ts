@@ -118,7 +118,10 @@ export interface PlayRun {
   mayHaveLeftRole: boolean;
 }
 
-/** A task, or the start of a play, a role or a file, or the end of a play. */
+/**
+ * A task, or the start of a play, a role or a file, or the end of a play. From `TaskScope` it has its `play`, and
+ * `use`: the entry or include that names the role which it is in, or undefined outside roles.
+ */
 export interface Step extends TaskScope, Pick<PlayRun, 'hasEnded' | 'mayHaveLeftRole'> {
   readonly kind: 'play' | 'role' | 'file' | 'task' | 'end';
   /** The task, or the entry or task that names the role or file, or the play. */
@@ -182,7 +185,15 @@ interface ItemsByHost {
   readonly sourceOf: ByHost<VarsSource | undefined>;
 }
 
-/** One of the things that must hold for a step to run. */
+/**
+ * One of the things that must hold for a step to run. Its fields depend on its origin. A task in `more.yml` has three:
+ *
+ *     - hosts: web                           # depth 0, with `enters` and `stretch`
+ *       tasks:
+ *         - when: is_ready                   # depth 1, with `when`
+ *           block:
+ *             - include_tasks: more.yml      # depth 2, with `enters`, `stretch`, `isOnlyWay` and `isForAll`
+ */
 export interface Condition {
   /** Its index among the conditions of a scope. */
   readonly depth: number;

@@ -16,9 +16,8 @@ import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { RoleUse } from '../playbooks/model.js';
 import { isEncrypted, type Gap, gapOfFile } from '../playbooks/project-files.js';
-import { maxDepth } from '../playbooks/read-playbooks.js';
 import { findRoleFiles } from '../playbooks/roles.js';
-import { checkChain, checkNesting, linksOf } from '../playbooks/scopes.js';
+import { checkChain, linksOf } from '../playbooks/scopes.js';
 import { readTasks, type Task } from '../playbooks/tasks.js';
 import { actions } from './actions/index.js';
 import { register } from './actions/set-fact.js';
@@ -40,7 +39,7 @@ import { roleScope, listUses } from './role-scope.js';
 import type { Scope, Step, TaskStep, Walker, GapWrite, PlayRun } from './trace.js';
 import { isOutOfStep } from './writes.js';
 import { itemAt } from '../../base/data/arrays.js';
-import { listChain } from './open-conditions.js';
+import { mayEnter, noteCut } from './repeated-files.js';
 
 interface Walk extends Walker {
   /** Appends a step below `parent`. It is the start of a file, unless `fields` say otherwise. */
@@ -198,43 +197,6 @@ function parseTasks(
 }
 
 /**
- * False for a cycle of imports, and for files that are nested too deeply. A file that includes itself is entered twice,
- * and the second time stands for all further ones.
- */
-function mayEnter(parent: Step, path: string): boolean {
-  const { project } = parent.run;
-  const { realPath } = project.files;
-  const openFiles = listChain(parent)
-    .filter((step) => step.path !== undefined)
-    .reverse();
-  // The visits to this same file that are still going on, innermost first.
-  const [lastVisit, earlierVisit] = openFiles.filter(
-    (step) => realPath(step.path ?? '') === realPath(path),
-  );
-  // Each include adds a condition with a `stretch`. If none was added since the last visit, imports alone have led back
-  // here.
-  const isImportCycle =
-    lastVisit !== undefined &&
-    !parent.scope.conditions
-      .slice(lastVisit.scope.conditions.length)
-      .some(({ stretch }) => stretch);
-  // The second visit stands for the further ones, so its steps may see what its own later tasks set.
-  const stretch = lastVisit?.scope.conditions.findLast((condition) => condition.stretch)?.stretch;
-  if (earlierVisit !== undefined && stretch !== undefined) stretch.order = 'repeats';
-  if (earlierVisit !== undefined && !isImportCycle) {
-    noteCut(parent, 'a file includes itself, and is followed only twice');
-    return false;
-  }
-  if (!isImportCycle && openFiles.length < maxDepth) return true;
-  // `checkNesting` words the gap. It reports a cycle if the map has the path, and otherwise the depth.
-  const nesting = new Map(
-    openFiles.map((_step, depth) => [isImportCycle ? path : String(depth), true]),
-  );
-  noteGap(parent, checkNesting(project, nesting, path, true));
-  return false;
-}
-
-/**
  * Enters the roles of `roles` or `dependencies`. The gap of a missing role among them gets the time at which that would
  * have started.
  */
@@ -246,6 +208,7 @@ function enterRoles(
 ): void {
   // A stack, with the first missing role on top.
   const missingRoles = gaps.filter(({ gap }) => gap.isRole).reverse();
+  // Gives the current time to the missing roles that are written before this offset in the list.
   const passMissingBefore = (offset: number): void => {
     while ((missingRoles.at(-1)?.gap.span.start ?? Infinity) < offset)
       Object.assign(missingRoles.pop() ?? {}, { time: walk.now() });
@@ -257,8 +220,13 @@ function enterRoles(
   passMissingBefore(Infinity);
 }
 
-/** Walks through the dependencies and the tasks of a role. `use` is the entry, include or import that names it. */
-
+/**
+ * Walks through the dependencies and the tasks of a role. `use` is the entry, include or import that names it. Ansible
+ * skips the tasks of a role that has run before, so if both roles here depend on `base`, its second use gets:
+ *
+ *     roles: [web, db]                        # `no`: only its handlers are added
+ *     roles: [{role: web, when: is_web}, db]  # `may`: its tasks get the condition that the host has not run them yet
+ */
 function enterRole(walk: Walk, parent: Step, outer: Scope, use: RoleUse): void {
   const { run, play } = parent;
   const { project } = run;
@@ -274,8 +242,7 @@ function enterRole(walk: Walk, parent: Step, outer: Scope, use: RoleUse): void {
   const inherited = use.args === undefined ? withKeywords(outer, use.node) : outer;
   const isUnconditional = hasOnlyIncludes(run, inherited);
   const isForAllHosts = isUnconditional && isReachedByAll(inherited);
-  // Ansible skips the tasks of a role that has run before. The answer is `may` if that depends on the host, and
-  // undefined if a limit is hit.
+  // `yes`, `no` or `may`, and undefined if a limit is hit.
   const runsTasksHere = walk.isFull() ? undefined : walk.runsAgain(parent, use, isForAllHosts);
   if (runsTasksHere === undefined) {
     noteCut(
@@ -304,7 +271,7 @@ function enterRole(walk: Walk, parent: Step, outer: Scope, use: RoleUse): void {
   const { mayHaveLeftRole } = run;
   let taskScope = scope;
   if (runsTasksHere === 'may') {
-    // The tasks get the condition that the host has not run the role yet.
+    // Each of the two adds a condition, from what `noteRun` or `noteEntry` below has recorded at the earlier uses.
     taskScope = unlessRun(parent, isUnconditional ? unlessEntered(parent, scope, use) : scope, use);
     noteRepeat(step, taskScope);
   }
@@ -327,15 +294,6 @@ function hasOnlyIncludes(run: PlayRun, { conditions, keywords }: Scope): boolean
     selectsAllTags(run) &&
     !keywords.slice(1).some((node) => nodeAt(node, 'tags') ?? nodeAt(node, 'run_once'))
   );
-}
-
-/**
- * Records that a repeated file or role is not followed further. That matters only if the run serves to list the tasks
- * of hosts (`takesVisible`). For variables, the earlier rounds have all values that the rest could set.
- */
-function noteCut(step: Step, message: string): void {
-  const { project, takesVisible } = step.run.interpreter;
-  if (takesVisible) noteGap(step, project.files.note('limit', 'repeats', step.node, message));
 }
 
 function selectsAllTags({ interpreter: { flags } }: PlayRun): boolean {

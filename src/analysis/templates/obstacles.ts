@@ -75,7 +75,10 @@ export function describeFailure(result: EvalResult): Obstacle {
     : { kind: 'error', message: `the template fails: ${message}` };
 }
 
-/** The obstacle that we have given an unknown value, or else one in the engine's words. */
+/**
+ * The obstacle that we have given an unknown value, or else one in the engine's words. The engine only hands `from`
+ * back, and `convert-value.ts` puts an obstacle there, so the cast is safe.
+ */
 export function obstacleOf({ from, reason, subject, isUndecided }: Unknown): Obstacle {
   return (
     (from as Obstacle | undefined) ?? {
@@ -112,6 +115,7 @@ export function findEndlessValue(
   start: Node,
   startPath: Path,
 ): Obstacle | undefined {
+  // A depth-first search from each template to the variables that it has read. `chain` is the way to the current one.
   const chain: (ChainLink & { readonly node: Node })[] = [];
   const seen = new Set<Node>();
   const visit = (value: Node | undefined, from: Path): Obstacle | undefined => {
@@ -120,6 +124,7 @@ export function findEndlessValue(
       if (index >= 0) return describeCycle(chain.slice(index));
       if (seen.has(node) || chain.length > maxChain) continue;
       seen.add(node);
+      // A frame is the record of the template's evaluation, and its `lookups` are the variables that it has read.
       const frame = scope.frames.get(node);
       if (frame === undefined || frame.isSecret) continue;
       chain.push({ node, path, host: undefined });

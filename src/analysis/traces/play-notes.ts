@@ -69,8 +69,9 @@ export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory
     const notesOn = oncePerKey(find);
     return (name) => (name === 'groups' || name === 'group_names' ? groupNotes() : notesOn(name));
   };
-  const inAnyPlay = (withDefaults: boolean): NoteFinder =>
+  const createFinder = (withDefaults: boolean): NoteFinder =>
     perName((name) => {
+      // The places in the plays and their roles that set the variable, and as `gaps` the broken files with its name.
       const setters = findPlaySetters()(name, withDefaults);
       const spans = [
         ...filesBesidePlaybooks().flatMap((vars) => nodeAt(vars, name) ?? []),
@@ -79,12 +80,13 @@ export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory
       return [...noteSetters(name, spans, setters.gaps), ...gapNotes()];
     });
   // The defaults of roles lose to any value of the inventory, so they count only for a variable that it does not set.
-  const notesIfUnset = inAnyPlay(true);
-  const notesIfSet = inAnyPlay(false);
+  const notesIfUnset = createFinder(true);
+  const notesIfSet = createFinder(false);
   return {
     inAnyPlay: (name, value) => (value === undefined ? notesIfUnset(name) : notesIfSet(name)),
     inPlay: (findUncertainty) =>
       perName((name) => {
+        // The `values` that may beat the certain one in a run, and the `gaps` that may set the variable.
         const uncertainty = findUncertainty(name);
         const spans = uncertainty.values.map(({ span }) => span);
         const broken = uncertainty.gaps.filter((gap) =>
@@ -132,6 +134,7 @@ function listFolderLayers(
       ]),
     );
   const inInventory = filesByPath(hosts);
+  // Plays in the same folder get the same files, so one play for each folder is enough.
   return lastOfEach(applying, ({ play }) => play.folder.path).flatMap((planned) => {
     // The hosts as a play in this folder sees them, without the variables of the play itself.
     const hostsInPlay = plays.view(openingOf(planned), hosts, { playLayers: () => undefined }).value

@@ -53,13 +53,15 @@ export function warnOfUncertainty(
   for (const { scope, value: view } of views) {
     const usedNames = [...view.names.filter(isUsed), ...named];
     for (const host of view.hosts) {
+      // The maps of variables that rank above the inventory, among them those of `-e`.
       const { above } = plays.listLayers(scope, host.host.name);
       const isExtraVar = (name: string): boolean =>
         above.some(({ kind, vars }) => kind === 'extra_vars' && findEntry(vars, name));
       // Nothing that was not read can override a value of `-e`.
-      if (usedNames.length === 0 || !usedNames.every(isExtraVar))
-        for (const gap of listGaps(scope.run, host.host.name)) gaps.add(gap);
+      const areAllExtraVars = usedNames.length > 0 && usedNames.every(isExtraVar);
+      if (!areAllExtraVars) for (const gap of listGaps(scope.run, host.host.name)) gaps.add(gap);
       for (const name of listNamesToCheck(plays, scope, host, { usedNames, isUsed, gaps })) {
+        // The `values` that may beat the certain one in a run, and the `gaps` that may set the variable.
         const uncertainty = findUncertainty(plays, scope, host, name);
         for (const gap of uncertainty.gaps) gaps.add(gap);
         if (name === anyName || uncertainty.values.length === 0) continue;

@@ -20,26 +20,18 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { displayName } from '../../base/source/display-name.js';
 import { startOf } from '../../base/source/source.js';
-import { concatBoth, mapBoth, otherOf, type Both } from '../model/both.js';
+import { mapBoth, otherOf, type Both } from '../model/both.js';
 import type { Edit } from '../model/comparison.js';
 import type { Evidence } from '../model/evidence.js';
 import { differs, joinRenamed, type ChangedFile } from '../plays/changed-files.js';
-import { openCounterparts } from './counterparts.js';
-import { identify, listUnits, matchUnits, type Matching, type PlacedUnit } from './find-edits.js';
+import { listUnits, matchUnits, type Matching } from './find-edits.js';
 import { judgeContent, judgeUnreached } from './judge-file.js';
-import { judgeLeaf, type Change } from './judge-leaf.js';
-import { judgeVariable } from './judge-variable.js';
-import { withoutEffect, type Fate, type Leaf, type Judged } from './model.js';
+import type { Fate, Judged } from './model.js';
 import { openEvidence, type JoinedEvidence } from './open-evidence.js';
-import {
-  isSameByText,
-  noChangeWithGitVariables,
-  withoutHosts,
-  judgeDisplaced,
-} from './without-hosts.js';
+import { isSameByText, noChangeWithGitVariables, withoutHosts } from './without-hosts.js';
 import { haveSameSettings } from '../model/settings-text.js';
 import { lastOfEach } from '../../base/data/distinct.js';
-import { longestIncreasingSubsequence } from '../../base/data/increasing.js';
+import { judgeUnits } from './judge-units.js';
 
 interface LedgerRequest {
   readonly files: Both<Files>;
@@ -83,13 +75,17 @@ export function accountForEdits(request: LedgerRequest): Ledger {
     // A file has no kind if nothing is known to use it. The kind `content` is for a file that tasks copy or render.
     const [kind] = paths.flatMap((path) => evidence.kindOf(path) ?? []);
     if (kind === 'settings' && file.new.endsWith('.cfg') && haveSameSettings(files, file)) continue;
+    if (kind === undefined) {
+      if (!request.claimed.has(file.new))
+        judged.push(
+          forWholeFile(files.new, file, judgeUnreached(files.new, file.new, listProjects)),
+        );
+      continue;
+    }
     const units = mapBoth(file, (path, side) =>
-      kind && kind !== 'content' ? listUnits(files[side], side, path) : undefined,
+      kind === 'content' ? undefined : listUnits(files[side], side, path),
     );
-    if (kind === undefined && request.claimed.has(file.new)) continue;
-    if (kind === undefined)
-      judged.push(forWholeFile(files.new, file, judgeUnreached(files.new, file.new, listProjects)));
-    else if (units.old && units.new)
+    if (units.old && units.new)
       filesWithUnits.set(file, matchUnits({ old: units.old, new: units.new }));
     else filesWithoutUnits.push(file);
   }
@@ -157,6 +153,7 @@ function findMovedFiles(
   files: Both<Files>,
   changed: readonly ChangedFile[],
 ): ReadonlySet<ChangedFile> {
+  // For each side, the files that the other side lacks. An unreadable file is its own key, and so equals no other.
   const byDigest = mapBoth(files, ({ system }, side) =>
     groupedBy(
       changed.filter(
@@ -174,135 +171,6 @@ function findMovedFiles(
       return added === undefined ? [] : [...removed, ...added];
     }),
   );
-}
-
-/**
- * Judges the units of all changed files. Each of the `matchings` is for one file, and has its `kept` units, which both
- * sides have, and its `edited` ones. The edited ones are matched once more across all files, which finds those that
- * have only moved. Then each leaf of the rest gets a fate, and so do a new order and a new place of the kept units.
- *
- * The new side comes first, because its places are the ones that a reader can open.
- */
-function judgeUnits(
-  { files, changed }: Pick<LedgerRequest, 'files' | 'changed'>,
-  matchings: readonly Matching[],
-  { evidence, isMovedFile }: Pick<Change, 'evidence' | 'isMovedFile'>,
-): readonly Judged[] {
-  // An edited unit may have its equal in an unchanged file that only one side runs, as after a new include.
-  // `evidence.gained` has the files that only one side runs.
-  const unitsOfGainedFiles = mapBoth(evidence.gained, (paths, side) => {
-    const changedPaths = new Set(changed.map((file) => files[side].system.realPath(file[side])));
-    return paths.flatMap((path) =>
-      changedPaths.has(path) ? [] : (listUnits(files[side], side, path) ?? []),
-    );
-  });
-  const candidates = mapBoth(unitsOfGainedFiles, (units, side) => [
-    ...matchings.flatMap(({ edited }) => edited[side]),
-    ...units,
-  ]);
-  const acrossFiles = matchUnits(candidates);
-  // What the rules for a single leaf need to know about the whole change.
-  const change: Change = {
-    ...matchEditedPlays(acrossFiles.edited),
-    evidence,
-    isMovedFile,
-    counterparts: openCounterparts(candidates, evidence),
-  };
-  const ofUnchangedFiles = new Set(concatBoth(unitsOfGainedFiles));
-  // The units that have moved, by their old and new file. At least one of these two is a changed file.
-  const movedByPaths = groupedBy(
-    acrossFiles.kept.filter(
-      (pair) => !ofUnchangedFiles.has(pair.old) || !ofUnchangedFiles.has(pair.new),
-    ),
-    (pair) => `${pair.old.path}\n${pair.new.path}`,
-  );
-  const movedUnits = [...movedByPaths.values()];
-  // If a unit is removed in favour of its copy in an unchanged file, the edit is reported at the place of the removed
-  // one.
-  const editedPlaces = new Map(
-    acrossFiles.kept
-      .filter((pair) => ofUnchangedFiles.has(pair.new))
-      .map((pair) => [pair.new.span, pair.old.span]),
-  );
-  return [
-    // First, each leaf of the units that have no equal anywhere.
-    ...[...acrossFiles.edited.new, ...acrossFiles.edited.old]
-      .filter((unit) => !ofUnchangedFiles.has(unit))
-      .flatMap((unit) =>
-        unit.leaves.map((leaf) => ({
-          fate: (unit.kind === 'variable' ? judgeVariable : judgeLeaf)(change, unit, leaf),
-          span: unit.kind === 'variable' ? unit.span : leaf.value,
-          key: nameLeaf(unit, leaf),
-        })),
-      ),
-    // Then the units that keep their text, but may run in another order.
-    ...[...matchings.map(({ kept }) => kept), ...movedUnits].flatMap((pairs) =>
-      judgeOrder(evidence, pairs),
-    ),
-    // Last, those that keep their text, but stand in another place: first within a file, and then in another file.
-    ...matchings.flatMap(({ kept }) => judgeDisplaced(evidence, kept, false)),
-    ...movedUnits.flatMap((pairs) => judgeDisplaced(evidence, pairs, true)),
-  ].map((edit) => ({ ...edit, span: editedPlaces.get(edit.span) ?? edit.span }));
-}
-
-/** Recognises an edited play or role entry on the other side by its name, and a play also by its position. */
-function matchEditedPlays(edited: Matching['edited']): Pick<Change, 'stays' | 'findRivalPlay'> {
-  const keyOfName = ({ kind, name }: PlacedUnit): string => `${kind} ${name}`;
-  const editedNames = mapBoth(edited, (units) => new Set(units.map(keyOfName)));
-  const plays = mapBoth(edited, (units) => units.filter(({ kind }) => kind === 'play'));
-  const positions = new Map(
-    [plays.old, plays.new].flatMap((units) => units.map((unit, index) => [unit, index])),
-  );
-  return {
-    findRivalPlay: (unit) =>
-      plays.old.length === plays.new.length
-        ? plays[otherOf(unit.side)][positions.get(unit) ?? -1]
-        : undefined,
-    stays: (unit) => editedNames[otherOf(unit.side)].has(keyOfName(unit)),
-  };
-}
-
-/** Such as `environment.DEBUG`. Deeper keys are left out, since they are data. */
-function nameLeaf({ kind, name }: PlacedUnit, { keys }: Leaf): string {
-  return kind === 'variable'
-    ? name
-    : keys
-        .slice(0, 2)
-        .filter((key) => !/^\d+$/.test(key))
-        .join('.');
-}
-
-/**
- * Gives the fate `unexplained` to a new order of tasks or plays that run, unless the review shows it. `pairs` are in
- * the new order, and from one old file.
- */
-function judgeOrder(
-  evidence: JoinedEvidence,
-  pairs: readonly Both<PlacedUnit>[],
-): readonly Judged[] {
-  // A stage says how far the comparison got with a task: `skipped` if no host runs it, `differs` if the review shows it,
-  // and otherwise `traced` or `equal`. The import of a playbook has no stage, so it counts as shown if the review shows
-  // any move.
-  const stageOfImports = evidence.showsMove ? 'differs' : 'traced';
-  const stageOf = (unit: PlacedUnit): string =>
-    unit.kind === 'import' ? stageOfImports : (evidence.ofStep(unit)?.stage ?? 'skipped');
-  // A unit that differs is left out, since the review may name either of two units that have swapped places.
-  const runsUnchanged = (unit: PlacedUnit): boolean =>
-    !['skipped', 'differs'].includes(stageOf(unit));
-  const equalUnits = groupedBy(pairs, (pair) => identify(pair.new));
-  // Variables have no order, and equal units cannot be told apart.
-  const hasOrder = (unit: PlacedUnit): boolean =>
-    !['variable', 'metadata', 'block'].includes(unit.kind) &&
-    equalUnits.get(identify(unit))?.length === 1;
-  const ordered = pairs.filter(
-    (pair) => hasOrder(pair.new) && runsUnchanged(pair.new) && runsUnchanged(pair.old),
-  );
-  // The longest series of units that keeps its old order stays. The others have moved, and the first is reported.
-  const staying = longestIncreasingSubsequence(ordered.map(({ old }) => old.span.start));
-  const firstMoved = ordered.find((_pair, index) => !staying.has(index));
-  if (firstMoved === undefined) return [];
-  const { kind, span } = firstMoved.new;
-  return [{ fate: withoutEffect('only-order'), span, key: kind }];
 }
 
 /**

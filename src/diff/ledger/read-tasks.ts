@@ -106,6 +106,7 @@ function isPlumbing(
   if (!includes.test(module) || isHandler) return false;
   const keywords = entries.filter(({ key }) => key !== moduleEntry.key);
   if (module.startsWith('include')) return keywords.every(({ key }) => keywordsOfInclude.test(key));
+  // What is left is an import. `flatten` only serves to list the single values among its arguments.
   const isTemplated = flatten('', [], moduleEntry.value, 'value').some(({ value }) =>
     isTemplate(value),
   );
@@ -119,7 +120,7 @@ function isFact({ key }: Entry): boolean {
 
 function readArgumentOf(module: string, scope: string, argument: Entry): readonly Leaf[] {
   const { key, value } = argument;
-  // The value of a fact is a unit of its own.
+  // The value of a fact is a unit of its own, so the task keeps only its name, with an empty text (`textAt`) as value.
   if (module === 'set_fact' && isFact(argument))
     return flatten(module, [key], textAt(argument, ''), 'plumbing');
   // The `that` of `assert` holds conditions, and so is read like `when`.

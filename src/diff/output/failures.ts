@@ -80,6 +80,7 @@ function listLostRoles(merged: MergedReview): readonly Entry[] {
   const lost = selectDoubts(merged, 'lost-role');
   const names = listNames(lost);
   if (lost.length === 0) return [];
+  // The second argument marks up each name in the advice, and `String` leaves it plain.
   const advice = adviseOnSettings(
     lost.map(({ needs }) => needs),
     String,
@@ -125,6 +126,7 @@ function describeOther(merged: MergedReview, group: Group<Failing>): Entry {
   ];
 }
 
+/** The columns of a row that say when it fails: the hosts, the conditions (`describeWays`), and the tags. */
 function describeWhere(merged: MergedReview, group: Group<Failing>): readonly string[] {
   const tags = 'path' in group[0] ? undefined : group[0].onlyWith;
   return [

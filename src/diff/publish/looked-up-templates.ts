@@ -72,7 +72,9 @@ export function openTemplates(contents: Contents, hiding: HidingRules, depth = 0
   const hasEmptySide = [contents.old, contents.new].some(
     (segments) => splitLines(segments).length === 0,
   );
-  if (hasEmptySide || filters.old !== filters.new) return closed;
+  if (hasEmptySide) return closed;
+  // The opened lines lack their filters, so they would not show a change of these.
+  if (filters.old !== filters.new) return closed;
   const shown = mapBoth(contents, (segments, key) =>
     segments.flatMap((segment, index) => replacements[key][index]?.segments ?? segment),
   );
@@ -127,7 +129,12 @@ function openBlock(
   return { segments: [...start, ...block.rendering.segments], filters, isBlock: true };
 }
 
-/** Opens a lookup, or a variable that is defined as nothing but a lookup, unless it is marked as a secret. */
+/**
+ * Opens a lookup, or a variable that is defined as nothing but a lookup, unless it is marked as a secret:
+ *
+ *     site: "{{ lookup('template', 'site.j2') | indent(2) }}"    # the `definition`, with the filters `|indent(2)`
+ *     content: "{{ site }}"                                      # the segment; its `rendering` is that of site.j2
+ */
 function openLookup(
   segment: Segment,
   wholeText: readonly Segment[],

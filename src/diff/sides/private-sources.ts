@@ -47,6 +47,7 @@ export function withPrivateSources<Sides extends Origins>(
   areRead: boolean,
 ): Sides | undefined {
   const { files } = machine.analysis;
+  // What Git ignores is judged by the new side, or by the old one if only that has a repository.
   const { repository, isIgnored, isForeign } = origins.new.repository ? origins.new : origins.old;
   if (repository === undefined || isIgnored === undefined || isForeign === undefined)
     return undefined;
@@ -72,6 +73,8 @@ export function withPrivateSources<Sides extends Origins>(
   const typedInventories = [diskEnvironment, ...sideEnvironments].flatMap(
     (each) => each?.typed ?? [],
   );
+  // For `prod/hosts`, the parts are that file, `prod/group_vars` and `prod/host_vars`. Each side then gets a view of
+  // its files in which the private ones among these are added from the disk, or hidden.
   const parts = listParts(files, paths, [...new Set(typedInventories)]);
   const sides = mapBoth(origins, (origin): SideOrigin => {
     // A side without a `tree` reads the whole disk.

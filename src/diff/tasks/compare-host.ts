@@ -14,7 +14,7 @@
  */
 import { type Both, mapBoth, sideKeys } from '../model/both.js';
 import type { Call } from '../../analysis/catalog/model.js';
-import type { CallPair, PlacedCall } from './pair/call-comparer.js';
+import type { CallComparer, CallPair, PlacedCall } from './pair/call-comparer.js';
 import type { Difference } from './differences.js';
 import { type PlaybookComparison, causesAt, toDifference } from './playbook-comparison.js';
 import { findMoves, pairCalls } from './pair/pair-calls.js';
@@ -38,20 +38,7 @@ export function compareHost(
 ): readonly Difference[] {
   const { comparer, rows, result } = playbook;
   const byRow = evaluateRows(playbook, host, wanted);
-  const isSameCall = (old: Call, current: Call): boolean => comparer.isSame({ old, new: current });
-  // A row with the same calls on both sides pairs them in order. The calls of the `changedRows` are yet to be paired.
-  const equal: CallPair[] = [];
-  const unequal: Both<PlacedCall[]> = { old: [], new: [] };
-  const changedRows = new Set<number>();
-  for (const [row, inRow] of byRow) {
-    const calls = mapBoth(inRow, (ofSide) => ofSide.map((call) => ({ call, row })));
-    if (areSameLists(inRow.old, inRow.new, isSameCall))
-      for (const [index, old] of calls.old.entries()) equal.push({ old, new: calls.new[index] });
-    else {
-      changedRows.add(row);
-      for (const key of sideKeys) pushAll(unequal[key], calls[key]);
-    }
-  }
+  const { equal, unequal, changedRows } = splitByEquality(comparer, byRow);
   // The newest Ansible refuses a `when` that is no boolean. If both sides have such a condition, `withoutIdleRefusals`
   // drops the calls that an older Ansible would skip.
   const pairs = withoutIdleRefusals(pairCalls(comparer, unequal));
@@ -66,8 +53,10 @@ export function compareHost(
       : listCallsInRow(playbook, row, host).new,
   );
   const explainLoneCall = openLoneCalls(playbook, host, pairs);
+  // Each pair is of one of three kinds: equal and in its place, an idle handler, or a real difference.
   const differences = [...pairs, ...equal].flatMap((pair): Difference | [] => {
     const difference = { ...toDifference(playbook, host, pair), hasMoved: judgeMove(pair) };
+    // The `causes` are the changed variables and files that reach the rows of the pair on this host.
     const { calls, causes } = difference;
     // A new call that may fail is noted for the search for failures.
     noteFaultyCall(playbook, pair, difference);
@@ -105,6 +94,32 @@ export function compareHost(
 }
 
 type EvaluatedRow = readonly [row: number, calls: Both<readonly Call[]>];
+
+interface SplitCalls {
+  /** The calls of the rows that have the same ones on both sides, paired in order. */
+  readonly equal: readonly CallPair[];
+  /** The calls of all other rows, which are yet to be paired. */
+  readonly unequal: Both<readonly PlacedCall[]>;
+  /** The indexes of those other rows. */
+  readonly changedRows: ReadonlySet<number>;
+}
+
+function splitByEquality(comparer: CallComparer, byRow: readonly EvaluatedRow[]): SplitCalls {
+  const isSameCall = (old: Call, current: Call): boolean => comparer.isSame({ old, new: current });
+  const equal: CallPair[] = [];
+  const unequal: Both<PlacedCall[]> = { old: [], new: [] };
+  const changedRows = new Set<number>();
+  for (const [row, inRow] of byRow) {
+    const calls = mapBoth(inRow, (ofSide) => ofSide.map((call) => ({ call, row })));
+    if (areSameLists(inRow.old, inRow.new, isSameCall))
+      for (const [index, old] of calls.old.entries()) equal.push({ old, new: calls.new[index] });
+    else {
+      changedRows.add(row);
+      for (const key of sideKeys) pushAll(unequal[key], calls[key]);
+    }
+  }
+  return { equal, unequal, changedRows };
+}
 
 /**
  * Gives the calls of each row, until the limit on the work is reached. The rows that only one side has are evaluated

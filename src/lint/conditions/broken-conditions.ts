@@ -43,6 +43,7 @@ export function findBrokenConditions(
     const { diagnostic: finding } = reported;
     if (!isThirdParty(project, finding.span.source.path)) return reported;
     if (finding.severity === 'hint') return [];
+    // `describe` gets one name for each joined finding, and only counts them. So `['']` words a single finding.
     const describe = ({ length }: readonly string[]): string =>
       `ansible-core 2.19 and later reject ${counted(length, 'condition')} in installed roles`;
     return {
@@ -75,10 +76,12 @@ function check(conditions: Conditions, lookUp: LookUp): readonly RuleFinding[] {
     const expression = parseCondition(node);
     if (expression === undefined && hasInnerTemplate(node))
       return { diagnostic: reportInnerTemplate(node), needsNewCore: true };
+    const isWholeAssertion = keyword === 'that' && node === value;
     const possibleTypes = expression
       ? inferOperand(expression, { lookUp, guards })
-      : inferOther(node, keyword === 'that' && node === value, lookUp);
-    guards = [...guards, expression ?? []].flat().slice(-maxGuards);
+      : inferOther(node, isWholeAssertion, lookUp);
+    // This condition guards the later items of the list.
+    guards = (expression ? [...guards, expression] : guards).slice(-maxGuards);
     // A type is broken if it is certainly no boolean. In `assert`, an empty value does not count: the assertion is
     // meant to fail on it, and does so in every version.
     const broken = possibleTypes.filter(

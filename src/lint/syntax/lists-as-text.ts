@@ -63,6 +63,7 @@ export function findListsAsText(
     if (!listBuilders.has(parsed) && !mentionsCarrier(value)) continue;
     // An operand is followed to its values if it has a carrier, and the author handles none of its carriers.
     const isWorthFollowing = ({ start, end }: JinjaNode): boolean => {
+      // The offsets of an operand count from the end of a `#jinja2:` header, if there is one.
       const code = value.slice(start + parsed.headerLength, end + parsed.headerLength);
       const carriers = listWords(code).filter((word) => allCarriers.has(word));
       return carriers.length > 0 && !carriers.some((name) => isHandled(name, span.source));
@@ -117,7 +118,11 @@ function parsesText(value: Node | undefined): boolean {
 
 /**
  * The places in a text that need a list: the operands of `for` and of filters, and the text itself if it is the loop of
- * its task.
+ * its task. `origins` follows an operand back to the values that are written for it.
+ *
+ *     msg: "{{ ports | join }}"     # one need, with the values of `ports`
+ *     loop: "{{ ports + extra }}"   # one need for each summand
+ *     loop: "[{{ a }}, {{ b }}]"    # one need, whose value is this text itself
  */
 function listNeeds(
   { text, statements }: ParsedJinja,

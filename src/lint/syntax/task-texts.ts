@@ -156,9 +156,11 @@ export function listInConditions(conditions: Node | undefined, usage: Usage): re
 }
 
 /**
- * The files that a `template` task may render. If only a run knows its `src`, these are all files that fit it. Such a
- * file does not count as reached if its name is among the `fixedSources`, since another task may copy it, or render it
- * with other delimiters.
+ * The files that a `template` task may render. If only a run knows its `src`, these are all files that fit it. For
+ * `src: "site-{{ stage }}.j2"`, both `site-prod.j2` and `site-test.j2` are returned, and these count as reached:
+ * - If the play sets `stage: prod`, only the first.
+ * - If only a run knows `stage`, both. But a file whose name is among the `fixedSources` does not, since another task
+ *   may copy it, or render it with other delimiters.
  */
 function listRendered(
   task: PlacedTask,
@@ -181,7 +183,8 @@ function listRendered(
     // `locate` lets a template match any text, so a wildcard is written as one.
     const pattern = spelling.replaceAll('*', '{{ _ }}');
     return locate(place, 'templates', pattern).paths.flatMap((path) => {
-      // Whether a `src` that only a run knows may mean this file.
+      // Whether a `src` that only a run knows may mean this file. A bare `{{ name }}` fits every file, so it is taken
+      // to mean only those that end in `.j2`.
       const mayBeChosen = (): boolean =>
         (path.endsWith('.j2') || hasFixedText(toPattern(pattern))) &&
         !fixedSources.has(basename(path));

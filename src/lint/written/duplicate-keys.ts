@@ -59,6 +59,7 @@ function checkFile({ root, content }: LintedFile): readonly Diagnostic[] {
   // In INI, only the variables of one host can be duplicates. Its line is two levels down, below a section.
   const maps =
     content === 'ini' ? root.children.flatMap(({ children }) => children) : subtreeOf(root);
+  // `groupedBy` leaves out the items whose key is undefined, such as those of a list.
   return maps.flatMap(({ children }) =>
     [...groupedBy(children, identifyKey).values()].flatMap((copies) =>
       copies
@@ -105,10 +106,7 @@ function adviseInTasks({ key = '', parent }: Item): string {
 
 /** Reports an earlier copy of a key. It is a warning if something in its value is missing from the last copy. */
 function reportDuplicate(first: Item, last: Item, isInTasks: boolean): Diagnostic {
-  const keptTexts = collectLeafTexts(last);
-  const isRepeatedInLast =
-    isInTasks && [...collectMeanings(first)].every((value) => collectMeanings(last).has(value));
-  const lost = isRepeatedInLast ? [] : listLeaves(first).filter(({ text }) => !keptTexts.has(text));
+  const lost = listLostLeaves(first, last, isInTasks);
   const lostKeys = lost.flatMap(({ name }) => name ?? []);
   const report = (result: string, help: string): Diagnostic =>
     diagnostic('lint/duplicate-key', first, `\`${first.key ?? ''}\` is written twice${result}`, {
@@ -127,6 +125,18 @@ function reportDuplicate(first: Item, last: Item, isInTasks: boolean): Diagnosti
         `, so ${someNames(lostKeys)} ${agreeing(lostKeys, 'is', 'are')} lost`,
         'merge the two',
       );
+}
+
+/**
+ * The leaves of an earlier copy that the last one lacks. `db: {port: 80, user: a}` before `db: {port: 80}` loses
+ * `user`.
+ */
+function listLostLeaves(first: Item, last: Item, isInTasks: boolean): readonly Leaf[] {
+  const keptTexts = collectLeafTexts(last);
+  // In a task, a value may be repeated in another spelling or in a list, as `tags: "web"` is in `tags: [web, db]`.
+  const isRepeatedInLast =
+    isInTasks && [...collectMeanings(first)].every((value) => collectMeanings(last).has(value));
+  return isRepeatedInLast ? [] : listLeaves(first).filter(({ text }) => !keptTexts.has(text));
 }
 
 /** A value without keys of its own, somewhere below a repeated key. */

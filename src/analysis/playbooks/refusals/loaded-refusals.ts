@@ -46,6 +46,7 @@ export interface MissingRole {
   readonly play: Play;
 }
 
+// The caches need no project in their keys, since playbooks and plays are new objects whenever a project is read.
 const ofPlaybooks = new WeakMap<Playbook, LoadProblems>();
 const ofPlays = new WeakMap<Play, LoadProblems>();
 
@@ -59,6 +60,7 @@ export function loadPlaybook(project: Project, playbook: Playbook): LoadProblems
     if (!project.isNamed && !roots.some((root) => isEvidentPlaybook(project, root)))
       return { refusals: [], gaps: [], missingRoles: [] };
     const findings = roots.map((root) => checkFile(root, 'playbook'));
+    // Besides the refusals, `checkFile` gives the `imports`: the tasks and handlers that import a file or role.
     const formsOfImports = new Map(
       findings.flatMap(({ imports }) => imports.map(({ node, form }) => [node, form] as const)),
     );

@@ -133,6 +133,7 @@ function listLimits({ leftOut, lookupReaders, work }: CatalogDiff): readonly Cal
       status: 'may change',
       why: { kind: 'over limit', gate: gateOutcomes[limit] },
       span: step.node,
+      // The limit on calls is lower if the user has not asked for tasks, and then has advice of its own.
       reason: limitReasons[limit === 'calls' && work.limit === 'unasked' ? 'unasked' : limit],
       hosts: [...hosts],
     }),
