@@ -66,12 +66,10 @@ export function fixInventory(
   const isEditable = editableFiles(system, path, consumers);
   for (let round = 0; ; round++) {
     const resolution = validatePath(files.system, path);
-    const options = lintOptionsFor(
-      round === 0 ? system : files.system,
-      resolution,
-      consumers,
-      run?.peers,
-    );
+    // `files.system` shows the files with all edits so far. Before the first round, `system` has the same contents, and
+    // only with that object can the cached resolutions of `run.peers` be used.
+    const currentSystem = round === 0 ? system : files.system;
+    const options = lintOptionsFor(currentSystem, resolution, consumers, run?.peers);
     const findings = findingsWithAdopted(resolution, { ...options, project });
     const mayTry = (finding: Finding): finding is FixableFinding => {
       if (finding.fix === undefined || refused.has(keyOf(finding, files))) return false;

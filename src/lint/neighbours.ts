@@ -51,25 +51,29 @@ function* findNeighbours(
 ): Generator<undefined, Neighbours> {
   const { loaded } = linted;
   const realPath = (path: string): string => system.realPath(path);
-  const ownPaths = new Set(listRealPaths(linted, realPath));
+  // In the example above, `lintedFiles` are `staging.yaml`, the `mainFile`, and `tags.yaml`, which is `included`.
+  const lintedFiles = new Set(listRealPaths(linted, realPath));
   const mainFile = realPath(loaded.inventory.path);
   const inventoryFolder = dirname(mainFile);
-  const included = new Set([...ownPaths].filter((path) => path !== mainFile));
+  const included = new Set([...lintedFiles].filter((path) => path !== mainFile));
   const hasOtherFiles = loaded.workspace.documents.length > 1;
   const search = searchFolders(
     openFiles(system, createParsedTexts(parse)),
     hasOtherFiles ? [inventoryFolder, ...consumers] : consumers,
     { followsLinks: true, maxEntries: maxSearchedEntries },
   );
-  const localFiles = new Set([...included].filter((path) => isWithin(inventoryFolder, path)));
-  // The peers are the other inventories of this run. They may lie outside the searched folders.
-  const candidates = new Set([...search.paths, ...peersReading(localFiles, peers)]);
+  // The candidates are the inventories in the searched folders. An inventory of this run (a *peer*) is one wherever it
+  // lies, if it also reads a file that is included from the linted inventory's folder.
+  const includedFromFolder = new Set(
+    [...included].filter((path) => isWithin(inventoryFolder, path)),
+  );
+  const candidates = new Set([...search.paths, ...peersReading(includedFromFolder, peers)]);
   const resolutions: Resolution[] = [];
   const broken: string[] = [];
   // The included files that an unknown or broken inventory may read. Nothing in them is called unused.
   const maybeShared = new Set(search.isComplete ? [] : included);
   for (const path of candidates) {
-    if (ownPaths.has(realPath(path)) || !mayNameFiles(system, path)) continue;
+    if (lintedFiles.has(realPath(path)) || !mayNameFiles(system, path)) continue;
     // The cache of the peers is valid only for their own `system`, and not for one with the edits of `--fix`.
     const resolution =
       peers?.system === system
@@ -81,7 +85,8 @@ function* findNeighbours(
     const isUnreadable = resolution.loaded.workspace.files.length === 0;
     // A consumer uses the exports of this inventory.
     const isConsumer = listUpstreamsAt(resolution, inventoryFolder, realPath).length > 0;
-    if (readByBoth.length === 0 && !isUnreadable && !isConsumer) continue;
+    const mayBeNeighbour = readByBoth.length > 0 || isUnreadable || isConsumer;
+    if (!mayBeNeighbour) continue;
     if (resolution.valid) resolutions.push(resolution);
     else {
       // An inventory that was not loaded completely may read any included file.

@@ -76,6 +76,7 @@ export function openInputs(
   const layersOfHosts = new Set(listHosts().flatMap(({ layers }) => layers));
   // The maps of a typed inventory itself are left out, since the rules for typed inventories check them.
   const layers = [...layersOfHosts].filter((layer) => !isTyped || !isOwnLayer(layer));
+  // The files that some host gets.
   const loadedPaths = new Set(layers.map(({ vars }) => vars.source.path));
   const unreadSources = describeUnread(inventory);
   // The variables files that no known host gets. They count only if a source of the inventory was not read, since that
@@ -85,7 +86,7 @@ export function openInputs(
   );
   const isReadByExpression = createReadTest(resolved.inventory);
   // Whether the inventory itself may read a variable, so that its value is needed even if a file overrides it. An
-  // export may read any variable.
+  // export may read any variable. This is asked only about the values of a typed inventory, which has `loaded`.
   const isReadInside = (name: string): boolean =>
     inventory.loaded?.exports.length !== 0 || isReadByExpression(name);
   const scanned = [...scanInventories(inventory), ...scanVarsFiles(files, folders, loadedPaths)];

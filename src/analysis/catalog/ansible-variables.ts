@@ -53,6 +53,8 @@ export function readAnsibleVariables(
     ? askShared(viewpoint, listChangedSinceStart, listChangedSinceStart).split(' ').filter(Boolean)
     : listNames(viewpoint);
   return names.flatMap((name) => {
+    // `readVariable` only serves to rule names out. The result comes from `read`, which evaluates a template as the
+    // argument of a module, and so keeps the known parts of a value that only a run completes.
     const written = readVariable(viewpoint, name);
     // The ssh socket that we generate for a jump host follows from the route and the address, which are inputs themselves.
     if (written === notSet || looksLikeRouteSocket(name, nodeOf(written))) return [];
@@ -112,6 +114,7 @@ function withVariablesRead(viewpoint: Viewpoint, names: readonly string[]): read
         return node && containsTemplate(node) ? wordsIn(project).ofValue(node) : [];
       }),
     ];
+    // `keep` is a cache, which returns the first list that had these names.
     return keep(withVariablesRead, reached.join(), () => reached);
   });
 }

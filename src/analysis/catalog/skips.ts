@@ -11,7 +11,7 @@ import type { Node } from '../../formats/yaml/node.js';
 import { readsOfTemplate } from '../../formats/jinja/read-variables.js';
 import { isTemplated } from '../jinja/name-pattern.js';
 import { templateAt } from '../playbooks/nodes.js';
-import { verdictOf, type Verdict } from '../playbooks/value.js';
+import type { Verdict } from '../playbooks/value.js';
 import { hasFlag, toVerdict, findEntryDoubts, mayReach } from '../plays/conditions.js';
 import { findTaskDoubts, withAnyItem } from '../plays/loops.js';
 import { fromWhen, listChain } from '../plays/open-conditions.js';
@@ -38,6 +38,7 @@ export function findSkip(step: TaskStep, host: string): SkipReason | { readonly 
     return { kind: findRefusal(flags, listTags(step)) ?? '--tags' };
   // A `meta` task such as `end_host` may have ended the play for the host.
   if (step.hasEnded?.(host) === 'yes') return { kind: 'ended' };
+  // A `when` that is false only for the actual items of the loop is not found. The first `when` then stands for it.
   return { condition: findFalseWhen(step, host) ?? itemAt(listWhens(step), 0) };
 }
 
@@ -50,6 +51,7 @@ function findFalseWhen(step: TaskStep, host: string): Node | undefined {
 /** Of a task and the includes, roles and files around it, the innermost that the host gets to, if that is a task. */
 export function findLastReached(step: Step, host: string): TaskStep | undefined {
   const last = listChain(step).findLast((outer) => mayReach(outer, host));
+  // A `TaskStep` is a step that has a `task`.
   return last?.task && (last as TaskStep);
 }
 
@@ -107,6 +109,7 @@ export function readNamedValues(
       name + keys.map((key) => `[${/^\d+$/.test(key) ? key : JSON.stringify(key)}]`).join(''),
     ]),
   );
+  // `read` evaluates a template as the argument of a module, and gives undefined for `omit`.
   const { read } = openArguments(job, scope);
   return new Map(
     [...codes]
@@ -156,6 +159,7 @@ function createFirstSkipsTest(step: TaskStep): (host: string) => boolean {
   const size = findBatchSize(step);
   if (size === undefined) return () => false;
   if (size === Infinity) {
+    // These are all hosts that may be the first, so each of them must skip the task.
     const { hosts } = findFirstHosts(step);
     const isSkipped = hosts.length > 0 && hosts.every(skips);
     return () => isSkipped;
@@ -194,5 +198,6 @@ function createFirstHostTest(step: TaskStep): (host: string) => Verdict {
   // Otherwise, several hosts may be the first. One is certain only if it has no rival, and all hosts are known.
   const candidates = new Set(findFirstHosts(step).hosts);
   const isAlone = candidates.size === 1 && run.interpreter.hosts.isComplete;
-  return (host) => (candidates.has(host) ? verdictOf(isAlone || undefined) : 'no');
+  const forCandidates = isAlone ? 'yes' : 'may';
+  return (host) => (candidates.has(host) ? forCandidates : 'no');
 }

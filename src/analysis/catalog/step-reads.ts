@@ -199,15 +199,24 @@ export function listOwnReads(catalog: Catalog, { kind, step, missed }: Stop): Wo
     );
 }
 
-/** The files that a task renders or copies, with what these read. */
+/**
+ * The files that a task renders or copies, with what these read:
+ *
+ *     - copy: {src: motd}                 the word of that file
+ *     - template: {src: motd.j2}          the word of that file, and those of the variables in it
+ *     - copy: {src: "{{ os }}.conf"}      a word for all files on the search path that end in `.conf`
+ *     - template: {src: "{{ os }}.j2"}    the words of each template that a host may get
+ */
 function listSourceWords(step: Step, task: Task): Words {
   const { project, keep } = step.run.interpreter;
+  // `entries` are the named arguments, and `freeForm` is the rest, such as the text in `script: setup.sh --force`.
   const { module, entries, freeForm } = callOf(task);
   if (namesNoFile(module)) return [];
   // An action plugin of the project, or a module with a computed name, may read anything.
   if (isOwnAction(step, module) || isTemplated(module)) return unknownTemplate;
   const args = nodeAt(task.node, 'args');
   const allArguments = [...entries, ...entriesOf(args)];
+  // `sourceKey` matches `src`, `template`, `key_file` and the like.
   const sources = allArguments
     .filter(({ key }) => sourceKey.test(key) || module === 'script')
     .map(({ value }) => value);
@@ -248,8 +257,10 @@ function listSourceWords(step: Step, task: Task): Words {
 /** The templates that a computed `src` names on any host. Undefined if it may name others. */
 function resolveSources(step: Step): readonly string[] | undefined {
   return joinForHosts(step, (host) => {
+    // This lists the files for every value that `src` may have. The cast is safe, since only tasks have sources.
     const possible = listPossibleSources(step as TaskStep, host);
     if (possible?.length) return possible;
+    // Otherwise `src` is evaluated. `isOpen` says that a part of it stays unknown.
     const { paths, isOpen } = listNamedFiles(step, host);
     return isOpen ? undefined : paths;
   });

@@ -66,23 +66,25 @@ export function readItems({ engine, scopes }: LoopReader, step: TaskStep, host: 
         plugin,
         engine.convert(loop.value, listLoopVariables(step.task).slice(0, 1), scope),
       );
-      // There are three outcomes: a failure, which has a `kind`, the known items, or an unknown list. Only the second
-      // returns items. For the others, `listPasses` makes a pass with a doubt.
-      if ('kind' in result) failure = result.kind === 'unsupported' ? undefined : result;
-      else if (result.unknown === undefined)
+      // Only a failure has a `kind`. If no items are returned, `listPasses` makes one pass of `anyItem`, with a doubt.
+      if ('kind' in result) {
+        // What we do not support need not fail in Ansible.
+        failure = result.kind === 'unsupported' ? undefined : result;
+        return undefined;
+      }
+      if (result.unknown === undefined)
         return result.value.map(({ raw, mayBeList }) => ({
           item: withInputs(raw, result.inputs),
           mayBeList,
         }));
-      else {
-        unknownItem = result.unknown;
-        listLoopInputs = () => [
-          result.inputs,
-          listHiddenInputs(plugin?.replace('community.general.', '') ?? 'list'),
-          // The plugin is an input too, so that a change of it is noticed. `with_items` and `loop` count as the same.
-          decisive('', plugin?.replace('items', 'list') ?? 'list'),
-        ];
-      }
+      // Only a run knows the list.
+      unknownItem = result.unknown;
+      listLoopInputs = () => [
+        result.inputs,
+        listHiddenInputs(plugin?.replace('community.general.', '') ?? 'list'),
+        // The plugin is an input too, so that a change of it is noticed. `with_items` and `loop` count as the same.
+        decisive('', plugin?.replace('items', 'list') ?? 'list'),
+      ];
       return undefined;
     },
     maxItems: 2000,

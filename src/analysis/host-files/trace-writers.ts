@@ -31,13 +31,12 @@ import {
   type Inputs,
   type Input,
 } from '../../formats/jinja/template-files.js';
-import { isTemplated, mayBe } from '../jinja/name-pattern.js';
+import { isTemplated } from '../jinja/name-pattern.js';
 import { resolveOne } from '../playbooks/resolve-name.js';
 import { findLoop, listRegistered } from '../playbooks/tasks.js';
 import type { Value } from '../playbooks/value.js';
 import { listComputingTasks, mayBeComputed } from '../plays/computed-names.js';
 import { findSearch } from '../plays/find-files.js';
-import { listWritesOf } from '../plays/hostvars.js';
 import { isWork } from '../plays/list-steps.js';
 import { findTaskDoubts, listLoopNames } from '../plays/loops.js';
 import { findMapLoop, type MapLoop } from '../plays/map-loops.js';
@@ -46,15 +45,15 @@ import { describeDoubts, listChain } from '../plays/open-conditions.js';
 import { listLayers, variablesAt } from '../plays/read.js';
 import { findKeyword } from '../plays/conditions.js';
 import { readCall, findModule } from '../playbooks/written-call.js';
-import { visitChanges } from '../plays/state.js';
-import type { Step, Viewpoint, Write, TaskStep, PlayRun } from '../plays/trace.js';
+import type { Step, Viewpoint, TaskStep, PlayRun } from '../plays/trace.js';
 import { findFirstHosts } from '../plays/writes.js';
-import type { PlayLayer, Stack } from '../plays/written-layers.js';
+import type { PlayLayer } from '../plays/written-layers.js';
 import { unknownFor } from '../templates/convert-value.js';
 import type { TemplateScope } from '../templates/scopes.js';
 import { askShared } from './ask-shared.js';
 import { findSameStep } from '../plays/repeated-runs.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
+import { listSetters } from './list-setters.js';
 
 /** What the functions of this file need from the evaluator of templates. */
 export interface Tracer {
@@ -279,7 +278,8 @@ export function spellingOf(text: string): string {
  */
 function traceConditions(tracer: Tracer, viewpoint: Viewpoint): Inputs {
   const { step, host } = viewpoint;
-  // This is cached, since each later task that reads what the task sets asks again.
+  // `askShared` caches this under the key `traceConditions`, since each later reader of the task's result asks again.
+  // The cast is safe, since `traceTask` has returned early for a step without a task.
   const doubts = askShared(viewpoint, traceConditions, (asked) =>
     findTaskDoubts(step as TaskStep, asked.host),
   );
@@ -289,10 +289,9 @@ function traceConditions(tracer: Tracer, viewpoint: Viewpoint): Inputs {
     // which file an include chooses, that include counts too.
     if (when === undefined)
       return [decisive('', written), include ? tracer.traceTask({ step: include, host }) : []];
-    // The verdict is a boolean, or else the trace of the condition.
-    const verdict = tracer.decideAt({ step: when.step, host }, when.node);
-    if (verdict === true) return [];
-    return verdict || [decisive('', 'skipped')];
+    const verdictOrTrace = tracer.decideAt({ step: when.step, host }, when.node);
+    if (verdictOrTrace === true) return [];
+    return verdictOrTrace === false ? [decisive('', 'skipped')] : verdictOrTrace;
   });
 }
 
@@ -344,40 +343,19 @@ function traceLayer(tracer: Tracer, viewpoint: Viewpoint, name: string, layer: P
   // If a run chooses among files such as `Debian.yml`, or among groups, the name of the chosen one counts too.
   const isChosen = condition !== undefined && /^(?:include_vars|vars_files|host)$/.test(kind);
   return [
+    // A layer without a written value, such as a prompt, still counts by the name that it sets.
     written === undefined || written.kind === 'unknown' ? decisive('', name) : [],
     ...nodes.map((node) => {
       const file = basename(node.source.path);
       const label = isChosen ? `${name} in ${file}` : name;
       const traced = tracer.traceValue(tracer.open(viewpoint), label, node);
-      // Beside a `formula`, `diff` compares only the parts of that formula, here `traced`. The written value is listed
-      // only to name what has changed.
-      const labelled = [decisive(label, keyOfValue(node)), traced, formula('', [traced])];
+      if (!isChosen) return traced;
+      // A layer of the kind `host` comes from the inventory, and its `name` is the group that the host may join.
       const chosenName = (kind === 'host' ? layer.name : undefined) ?? file.replace(/\.ya?ml$/, '');
-      return isChosen ? [decisive('', chosenName), labelled] : traced;
+      // In a list that has a `formula`, only the formula is compared, so this list compares like `traced` alone. Its
+      // other inputs let a review name what has changed, as in `port in Debian.yml`.
+      const labelled = [decisive(label, keyOfValue(node)), traced, formula('', [traced])];
+      return [decisive('', chosenName), labelled];
     }),
   ];
-}
-
-/** The tasks that may have set a variable, the latest first, back to one that certainly has. */
-function listSetters(viewpoint: Viewpoint, name: string): readonly Write<unknown>[] {
-  const { facts } = viewpoint.step.run.state;
-  const writes: (Write<unknown> & { isCertain: boolean })[] = [];
-
-  for (const write of listWritesOf(viewpoint.step, name).toReversed()) {
-    // A *write* is the record of a task that sets variables. This visits its changes until the callback returns true.
-    visitChanges([write], viewpoint, (change, isCertain) => {
-      // For `include_vars`, the change is a function that gives the files which set a name. For any other task, it is
-      // the map of the variables.
-      const sets =
-        typeof change === 'function'
-          ? (change as Stack)([name]).some(({ isUnread }) => !isUnread)
-          : (change as PlayLayer).vars.entries.some(({ key }) => mayBe(key, name));
-      if (sets) writes.push({ ...write, isCertain });
-      return sets;
-    });
-    // A file of `include_vars` hides no earlier `set_fact`. So the search ends only at a certain write in `facts`, the
-    // log of `set_fact` and `register`.
-    if (writes.at(-1)?.isCertain === true && facts.namesOf(write as Write<never>)) break;
-  }
-  return writes;
 }

@@ -181,7 +181,10 @@ function traceValue(engine: Engine, scope: TemplateScope, name: string, node: No
 
 /**
  * Whether a condition holds. Undefined if it cannot be evaluated. If only a run decides it, the result has a trace for
- * each undecided operand of `and`: for `enabled and result.changed` with a true `enabled`, that of `result.changed`.
+ * each undecided operand of `and`. For `enabled and result.changed` with a true `enabled`:
+ * 1. `decideCondition` asks for `not (enabled and result.changed)`. That is unknown, and gives `wholeTrace`.
+ * 2. It asks for `not enabled`, which is false, and for `not result.changed`, which gives a trace. It has no answer.
+ * 3. The last step goes through these two `negations` again, drops the false one, and returns the trace of the other.
  */
 function decide(
   engine: Engine,
@@ -207,8 +210,7 @@ function decide(
   };
   /** The trace of the whole condition, which is tested first. */
   let wholeTrace: Inputs | undefined;
-  // `decideCondition` asks about the whole condition and then about its parts. It asks for the negation of each, which
-  // is always a boolean. The answers are kept here by the negated part, to be used again below.
+  // `decideCondition` asks for negations, since these are always booleans. The answers are kept by the negated part.
   const negations = new Map<Expression['node'], ReturnType<typeof evaluate>>();
   const holds = decideCondition(condition, (expression) => {
     const { node } = expression;
@@ -220,6 +222,7 @@ function decide(
     return undefined;
   });
   const parsed = parseWhen(condition);
+  // The condition is decided, or it cannot be evaluated at all, and then `holds` is undefined.
   if (holds !== undefined || wholeTrace === undefined || parsed === undefined) return holds;
   if (!engine.isCompared || isTemplate(condition)) return [wholeTrace];
   // Only a run decides the condition. Each operand of `and` gets its own trace, so that their order does not count.
@@ -227,9 +230,9 @@ function decide(
   return listOperands(parsed.node, 'and').flatMap((operand) => {
     const result = memo(negations, operand, () => evaluate(negationOf(parsed, operand)));
     // If its negation is false, the operand holds.
-    return result === false
-      ? []
-      : [typeof result === 'object' ? result : [inputs, decisive('', parsed.text)]];
+    if (result === false) return [];
+    // An operand without a trace of its own counts as the whole condition.
+    return [typeof result === 'object' ? result : [inputs, decisive('', parsed.text)]];
   });
 }
 
@@ -244,6 +247,7 @@ function followRecipe(
   name: string,
 ): Raw | undefined {
   const { engine, scopes } = reader;
+  // A value with several known options can have a recipe too. It is not followed for an ansible-core before 2.19.
   const recipe = value.kind === 'unknown' || !engine.isOldCore ? recipeOf(value) : undefined;
   if (recipe === undefined) return undefined;
   const { step } = recipe;

@@ -4,6 +4,9 @@
  *
  *     {% if a %}{% set b = 1 %}{% endif %}{{ b }}    does not read `b`
  *     {% set b = b + 1 %}                            reads `b`
+ *
+ * `visitExpression` reports each read to the scope, and whether it is *guarded*, so that the variable may be unset.
+ * A read is guarded in a scope that `afterTests` has made for its path, or if it is visited with `optionalBy(…)`.
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import { walkStatements, type JinjaStatement } from '../../formats/jinja/template-files.js';

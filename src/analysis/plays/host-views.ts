@@ -106,15 +106,15 @@ export function openFolderViews(
       const groups = [...listEffective(folder)].filter(
         (group) => group !== 'all' && mayJoin(group),
       );
-      const memberOfAll = folderViews.see(folder, host, { groups, links: [] });
-      return createVariableTest(inventory, groups, memberOfAll);
+      const afterJoining = folderViews.see(folder, host, { groups, links: [] });
+      return createVariableTest(inventory, groups, afterJoining);
     },
     view: (folder, hosts, request) => computeView(folder, selectListed(resolved, hosts), request),
     see(folder, host, joined) {
       const { links } = joined;
       const effective = keepEffective(joined, () => listEffective(folder));
-      // A host is viewed together with others: with those of `resolved` if it is among them, and else with all hosts.
-      // The `localhost` that Ansible makes up is viewed alone.
+      // One view serves many hosts, so the key has no host. It only says which hosts the view has: those of `resolved`
+      // if this one is among them (`isAsked`), else the `localhost` that Ansible makes up (`isImplicit`), else all.
       const isAsked = byName(resolved).has(host);
       const isImplicit = host === inventory.implicitHost;
       const key = JSON.stringify([folder.path, effective, links, isAsked, isImplicit]);
@@ -130,6 +130,7 @@ export function openFolderViews(
       const fileCount = inventory.varsFiles.size;
       for (const [selected, request] of withUnread.splice(0))
         await viewAsPlayDecrypted(inventory, selected, { ...request, openKeyring });
+      // `varsFiles` has the files that were read, so it grows with a new one. The cached views lack that file.
       const hasOpened = inventory.varsFiles.size > fileCount && openKeyring().isConfigured;
       if (hasOpened) views.clear();
       return hasOpened;

@@ -11,7 +11,6 @@
  * that only may apply.
  */
 import { memo, once, oncePerObject, oncePerKey } from '../../base/data/memo.js';
-import { byCodePoint } from '../../base/data/order.js';
 import { nowhere } from '../../base/source/source.js';
 import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
@@ -21,19 +20,20 @@ import { findSpellings } from '../../ansible/layers/spellings.js';
 import { carrierNames } from '../../ansible/output/host-carriers.js';
 import { readBack, type ReadInventory } from '../../ansible/output/read-back.js';
 import type { PlaybookFolder } from '../playbooks/model.js';
-import { keyOfValue, listAt, mapAt } from '../playbooks/nodes.js';
-import { knownValue, oneOf, unknownValue, type Value } from '../playbooks/value.js';
+import { keyOfValue, mapAt } from '../playbooks/nodes.js';
+import { unknownValue, type Value } from '../playbooks/value.js';
 import { containsTemplate } from '../templates/convert-value.js';
 import { unknownMembers } from '../templates/members.js';
 import type { ResultNote } from '../templates/notes.js';
-import { addLinks, rankGroups } from '../../inventory/vars-files/group-ranks.js';
+import { rankGroups } from '../../inventory/vars-files/group-ranks.js';
 import { type FolderViews, type NameTest, type SeenHost, unknownHost } from './host-views.js';
-import { listJoinable, listJoinings, viewJoinable, type JoinableView } from './joinable-layers.js';
-import type { Joined, Membership } from './joins.js';
+import { listJoinable, viewJoinable, type JoinableView } from './joinable-layers.js';
+import type { Membership } from './joins.js';
 import { openMatcher, type Matcher } from './match-hosts.js';
 import { listRivalLayers, openWorld, type OpenWorld } from './open-world.js';
 import { type PlayLayer, plainLayer, mayApply } from './written-layers.js';
 import { createNumbering } from '../playbooks/numbering.js';
+import { groupNameLister } from './group-names.js';
 
 /** Stands for the hosts that the inventory lacks, such as the implicit `localhost`. Its variables are unknown. */
 export const otherHost = '';
@@ -274,6 +274,8 @@ function layerMaker(inventory: OpenInventory, ignoresUnreadFiles: boolean): Laye
     });
     if (value === undefined && rivalValues.length === 0) return noLayers;
 
+    // The key is the value alone if it has no rival, so that all hosts with `port: 80` share a list, wherever that is
+    // written. Otherwise it names the very nodes of the value and its rivals.
     const keyOfRivals = rivalValues.flatMap(({ group, node }) => [group, numberOf(node)]);
     const key =
       value && rivalValues.length === 0
@@ -291,41 +293,5 @@ function layerMaker(inventory: OpenInventory, ignoresUnreadFiles: boolean): Laye
         ...rivalValues.map(({ group, node }) => toLayer(node, group, mayApply)),
       ],
     );
-  };
-}
-
-/**
- * Returns a function that gives `group_names`, with one option for each way in which the possible joins of the host can
- * turn out. Equal lists are one value.
- */
-function groupNameLister(
-  inventory: OpenInventory,
-  listGroups: Hosts['listGroups'],
-): (host: string, membership: Membership) => Value {
-  const groupTree = once(() => inventory.listGroups().map((group) => ({ ...group, hosts: [] })));
-  // The groups of a host that the inventory has in `listed`, after it has joined more, with all their parents.
-  const listGroupsAfter = (listed: readonly string[], joined: Joined): readonly string[] => {
-    if (joined.groups.length === 0) return listed;
-    const direct = [...listed.filter((name) => name !== 'ungrouped'), ...joined.groups];
-    return rankGroups(
-      addLinks(groupTree(), joined.links),
-      () => direct,
-    )('').map(({ name }) => name);
-  };
-  const values = oncePerObject((_membership: Membership) => new Map<string, Value>());
-  return (host, membership) => {
-    const listed = listGroups(host);
-    return memo(values(membership), listed.join('\n'), () => {
-      const certainGroups = listGroupsAfter(listed, membership.joined);
-      // A possible join changes nothing if the host is in its groups anyway.
-      const hasOneOutcome = membership.possible.every(({ group = '', parents }) =>
-        [group, ...parents].every((name) => certainGroups.includes(name)),
-      );
-      const lists = hasOneOutcome
-        ? [certainGroups]
-        : listJoinings(membership).map((joined) => listGroupsAfter(listed, joined));
-      const options = lists.map((list) => knownValue(listAt(nowhere, list.toSorted(byCodePoint))));
-      return options.length === 0 ? unknownValue('fact', nowhere) : oneOf(options, nowhere);
-    });
   };
 }

@@ -57,12 +57,14 @@ export function createRepeatTest(): RepeatTest {
       return 'yes';
     const count = (counts.get(use) ?? 0) + 1;
     counts.set(use, count);
+    // Entries have equal keys if Ansible takes them for the same, and so runs only one of them.
     const key = describeEntry(use);
     const wasForAllHosts = wasForAllHostsByEntry.get(key);
     wasForAllHostsByEntry.set(key, isForAllHosts || wasForAllHosts === true);
     // The first entry of its kind always runs.
     if (wasForAllHosts === undefined || allowsDuplicates(parent, use)) return 'yes';
     if (count > maxRepeats) return undefined;
+    // `no` needs both entries to be for all hosts. In the example above, the `when` of the first makes it `may`.
     return wasForAllHosts && isForAllHosts && countsAsRun(parent, use) ? 'no' : 'may';
   };
 }
@@ -70,8 +72,9 @@ export function createRepeatTest(): RepeatTest {
 export function allowsDuplicates({ run }: Step, { role }: RoleUse): boolean {
   const { files } = run.project;
   const [path] = findRoleFiles(files, role, 'meta');
-  const meta = path && files.parseIf(path, (text) => text.includes('allow_duplicates')).root;
-  return meta !== '' && flagOf(nodeAt(meta, 'allow_duplicates')) === true;
+  if (!path) return false;
+  const meta = files.parseIf(path, (text) => text.includes('allow_duplicates')).root;
+  return flagOf(nodeAt(meta, 'allow_duplicates')) === true;
 }
 
 /**

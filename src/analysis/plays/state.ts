@@ -102,7 +102,11 @@ type Visit<Change> = (change: Change, isCertain: boolean) => boolean;
  * and host. A write for which `skips` is true is not evaluated.
  *
  * With `serial` or in a loop, a task further down may have run already. Its changes are called *early*. They are
- * visited once, just before the first write that is older than `early.since`.
+ * visited once, just before the first write that is older than `early.since`. For a task that reads `x` in a file which
+ * is included in a loop of unknown length, the order is:
+ * 1. the `set_fact` tasks above it in that file, which have run in this iteration;
+ * 2. those below it, the early ones, which may have run in the iteration before;
+ * 3. those before the include.
  */
 export function visitChanges<Change>(
   writes: readonly Write<Change>[],
@@ -184,7 +188,9 @@ function judge(
     // While an inherited `when` is being evaluated, it does not count as true yet.
     const isBeingTested = isTesting === true && doubt.when !== undefined;
     if (ofReader === doubt && !isBeingTested) continue;
+    // The files that one include may choose, such as `Debian.yml` and `RedHat.yml`, have conditions with one `stretch`.
     const isOtherBranch = doubt.stretch !== undefined && doubt.stretch === ofReader?.stretch;
+    // Another host may have chosen that file if the write `isShared`, and an earlier iteration if a stretch `repeats`.
     if (
       isOtherBranch &&
       !isShared &&

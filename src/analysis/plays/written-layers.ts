@@ -163,9 +163,11 @@ export function setsAny(vars: MapNode, names: Names): boolean {
 function mayHave(files: ProjectFiles, { from, gap }: VarsSource, names: Names): boolean {
   if (gap !== undefined) return true;
   if (typeof from !== 'string') return setsAny(from, names);
+  // `from` is a path. A long file is ruled out by its top-level keys, if these can be read from its text.
   const longFile = files.readIf(from, (text) => text.length > minLengthForKeyScan);
   const keys = longFile && names && listTopKeys(longFile);
   if (keys !== undefined && !names?.some((name) => keys.has(name))) return false;
+  // The result has neither a `root` nor a `gap` if the text mentions none of the names.
   const parsed = files.parseIf(from, mentions(names));
   return (parsed.root ?? parsed.gap) !== undefined;
 }
@@ -195,6 +197,7 @@ function readMaps(
   const parsed =
     typeof from === 'string' && knownGap === undefined ? files.parseIf(from) : undefined;
   const root = typeof from === 'string' ? parsed?.root : from;
+  // A list of maps is fine too. `itemsOf` takes any other value as a list of one.
   const isNoMap = root !== undefined && itemsOf(root).some(({ kind }) => kind !== 'map');
   const gap =
     knownGap ??

@@ -94,7 +94,10 @@ const mayReadAnyName = (text: string): boolean => mayReadOpenly.test(text);
 
 /**
  * Yields the uses file by file, first those in the inventory. A file that lacks the name is searched only if its text
- * passes `searchesWithoutName`.
+ * passes `searchesWithoutName`, which is one of three tests:
+ * - `passesNone`: no such file is searched.
+ * - `mayPickVariables`: a computed name counts if it has fixed text that fits, such as `'port_' ~ kind`.
+ * - `mayReadAnyName`: a computed name without fixed text counts too, such as `vars[key]`.
  */
 function* searchFiles(
   project: Project,
@@ -104,7 +107,6 @@ function* searchFiles(
 ): Generator<Uses> {
   const { files } = project;
   const inventoryPaths = new Set(inventory.map(({ path }) => files.realPath(path)));
-  // The widest search also counts a computed name without fixed text, such as `vars[key]`.
   const find = (reads: Reads): readonly Use[] =>
     searchesWithoutName === mayReadAnyName ? findWithComputedNames(reads, name) : reads.find(name);
   for (const source of inventory)
@@ -118,6 +120,7 @@ function* searchFiles(
       const { gap } = mayHoldVariables(project, path) ? files.parseIf(path) : {};
       if (gap !== undefined) yield { uses: [], gaps: [gap] };
     } else if (passes(source, searchesWithoutName) || mayRead(source, name)) {
+      // `mayRead` is true if the text has the name, other than as a top-level key. Only then does invalid YAML matter.
       const { reads, gap } = readFile(project, source);
       yield { uses: find(reads), gaps: gap && mayRead(source, name) ? [gap] : [] };
     }

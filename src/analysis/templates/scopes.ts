@@ -237,6 +237,7 @@ function find(
   if (isEager && isTemplate(node)) return scope.resolve(node, [name]);
   if (!isListOrMap(node)) return context.convert(node, [name], scope);
   // Before 2.19, Ansible evaluates a whole list or map to read any part of it, and so may fail where we do not.
+  // `readsDiffering` gives the result a note that says so.
   if (context.inventory.controller?.oldCore !== undefined)
     frame.readsDiffering ||= context.trial?.failsAsWhole(scope, name) === true;
   return convertOnce(scope, name, () => context.convert(node, [name], scope));
@@ -282,8 +283,9 @@ export function describeUnset(
 ): string | Obstacle | undefined {
   if (variables.lacks?.(name) === true) return undefined;
   if (!injectsFacts && isInjectedFact(name)) return undefined;
-  // `hostvars` lacks what Ansible sets for a task.
+  // `hostvars` lacks what Ansible sets only for a task or a role, such as `play_hosts` and `role_name`.
   if (!isTask && isSetOnTop(name, 'role') && !isSetOnTop(name, 'hostvars')) return undefined;
+  // If the project sets a name such as `play_hosts`, the message says that this value does not count.
   if (isSetOnTop(name, 'task') && (name === 'environment' || variables.get(name) !== undefined))
     return {
       kind: 'run-time',
@@ -314,7 +316,8 @@ function allVariables(context: ScopeContext, scope: TemplateScope): Raw {
         (context.current().indirect ??= []).push({ name, host });
         return find(context, scope, name, false);
       },
-      // Listing the keys ends the evaluation. For `diff`, the result then depends on anything of that host.
+      // Listing the keys ends the evaluation. `inputs` tell `diff` what the result then depends on: on `anything`, and
+      // on which host is meant (`decisive` makes an input of that name).
       () => {
         if (host !== undefined)
           (context.current().inputs ??= []).push(anything, decisive('', host));

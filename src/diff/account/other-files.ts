@@ -43,6 +43,8 @@ interface Surroundings {
  * - It looks like a file of variables. It is listed as not compared.
  * - `findDoubt` has a reason why it may matter. It is listed as not compared.
  * - It is only mentioned.
+ *
+ * Whatever its class, a playbook that belongs to another inventory also gets a remark that says so.
  */
 export function accountForRest(
   unclaimed: readonly ChangedFile[],
@@ -60,6 +62,7 @@ export function accountForRest(
       file: displayName(files.new.system, path),
       action: actionOf(paths.old, paths.new),
     };
+    // A file without a `content` is taken to change no variable, and so skips the first two classes.
     const content = ofOtherTools.test(path) ? undefined : readContent(files, file);
     // That no group or host has the name is only known if all inventories were compared.
     const [ownerless] =
@@ -147,7 +150,8 @@ function mayHoldVariables(project: Project, path: string, content: Content): boo
   const isOfOtherProject = folders.some(
     (folder) => files.system.kindOf(join(folder, 'ansible.cfg')) === 'file',
   );
-  // Outside this project's root, a file does not count if it is encrypted, or below another `ansible.cfg`.
+  // A file outside this project's root can count too, as `../vars/prod.yml` does, but not one that is encrypted or lies
+  // below another `ansible.cfg`.
   if ((isOfOtherProject || content.isEncrypted) && !isWithin(root, path)) return false;
   if (content.isEncrypted || dirname(relativePath(root, path)).includes('vars')) return true;
   // Ansible itself reads the settings of a connection.

@@ -72,6 +72,7 @@ const maxDepth = 200;
 /** Returns a function that gives the change of the very value that a template reads, without following it further. */
 function createDirectCauseFinder(context: CauseContext): (read: Read) => Change | undefined {
   const { index, old, new: current, roots } = context;
+  // `variables` has the changes of values, by the name of the variable and then by host.
   const { memberships: structuralByHost, structure: structural, variables } = index;
   const [firstStructural] = structural;
   /** The change that has added, removed or moved one of the hosts. A change of one of the `groups` is preferred. */
@@ -125,6 +126,7 @@ function createDirectCauseFinder(context: CauseContext): (read: Read) => Change 
     return causeOfHostList();
   };
   return (read) => {
+    // The path of `groups.web` is `['groups', 'web']`. Its `scope` has the host whose variable is read.
     const { scope, path } = read;
     const [name, group] = path;
     // If it is not known which group is read, any structural change may be the cause.

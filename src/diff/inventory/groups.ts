@@ -38,7 +38,8 @@ export function compareGroups(
       [...sides[side].resolved.inventory.tags.keys()].map((tag) => groupOf(tag, side)),
     ),
   );
-  // The group of a renamed tag is compared with the group that had the old name.
+  // If the tag `web` is renamed to `www`, the loop below meets the groups of both names. It skips that of `web`, and
+  // compares the new group of `www` with the old one of `web`.
   const oldNames = new Map(
     [...renames].map(([from, to]) => [groupOf(to, 'new'), groupOf(from, 'old')]),
   );
@@ -46,8 +47,8 @@ export function compareGroups(
   const groupsByName = mapBoth(sides, ({ resolved }) => resolved.groups);
   const oldNamesStillInUse = new Set([...groupsByName.new.keys()].map(oldNameOf));
   return pairByName(groupsByName).flatMap(([name, { old, new: current }]) => {
-    // This is the old name of a renamed group, which is compared under its new name.
-    if (current === undefined && oldNamesStillInUse.has(name)) return [];
+    const wasRenamed = current === undefined && oldNamesStillInUse.has(name);
+    if (wasRenamed) return [];
     const groups = { old: current ? groupsByName.old.get(oldNameOf(name)) : old, new: current };
     // The group of a tag comes and goes with its tag, so it is never reported as added or removed here.
     if (groupsOfTags.has(name) || isOnBothSides(groups))

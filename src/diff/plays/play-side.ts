@@ -87,6 +87,7 @@ export function openPlaySides(
         [paths.old, paths.new].map((path) => [toThisRoot(path), paths] as const),
       ),
     );
+    // If `site.yml` is renamed to `main.yml`, `--playbook /a/new/main.yml` means `/a/old/site.yml` on the old side.
     const namedOnSide = namedPlaybooks
       .map(toThisRoot)
       .map((path) => renames.get(path)?.[key] ?? path);
@@ -165,6 +166,8 @@ function findRoots(system: System, sides: Both<OpenSide>): Both<string> {
     const { files } = sides[key];
     // `project` is set if the command has found its project in a folder above the working directory.
     const { project } = files.system;
+    // `findRoot` takes a repository without playbooks for an inventory of the project around the working directory.
+    // With `mayBeCopy`, that repository stays the root.
     const mayBeCopy = areInTwoWorkTrees && project === undefined;
     return findRoot(overlay(system, { project }), folder, files.config(), mayBeCopy);
   });

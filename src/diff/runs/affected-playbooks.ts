@@ -64,10 +64,11 @@ export function listAffected(
   for (const difference of listShownDifferences(calls, worded)) {
     const { standIn, host } = difference;
     const { old, new: current } = difference.calls;
-    // A removed call has an effect in two cases. It only stood for a failure of a task that is otherwise skipped
-    // (`isIdle`), or another task writes the same file, and that content now takes over.
-    const hasEffect = old?.isIdle === true || old?.files.some(({ path }) => writtenPaths.has(path));
-    const call = current ?? (hasEffect ? old : undefined);
+    // A *call* is a task on one host. A removed one has an effect in two cases. It only stood for a failure of a task
+    // that is otherwise skipped (`isIdle`), or another task writes the same file, and that content now takes over.
+    const removalHasEffect =
+      old?.isIdle === true || old?.files.some(({ path }) => writtenPaths.has(path));
+    const call = current ?? (removalHasEffect ? old : undefined);
     if (call)
       add(playbooksOf(call.step, standIn), current?.step.play, [host], listNeeds(difference));
   }
@@ -82,18 +83,16 @@ export function listAffected(
     if (first && affectedHosts.length > 0)
       add(playbooksOf(first.step, standIn), undefined, affectedHosts);
   }
+  // If `site.yml` imports an affected `web.yml`, it is affected too, since `web.yml` may not be meant to run alone.
+  // With `--playbook` (`isNamed`), the user has chosen already. Only the playbooks that are `planned` to run count.
   const plannedPaths = new Set(compared.catalogs.new.planned.map(({ playbook }) => playbook));
   const { playbooks, isNamed } = sides.new.project();
-  // A playbook that another one imports may not be meant to run alone, so the importing playbook is affected too. With
-  // `--playbook` (`isNamed`), the user has chosen already.
-  // `paths` has a playbook's own path and those of its imports.
-  for (const { path, paths } of playbooks.filter(
-    (outer) => !isNamed && plannedPaths.has(outer.path),
-  ))
-    for (const { plays, needs } of paths.flatMap((imported) =>
-      imported === path ? [] : (affected.get(imported) ?? []),
-    ))
+  for (const { path, paths: withImports } of playbooks) {
+    if (isNamed || !plannedPaths.has(path)) continue;
+    const imports = withImports.filter((imported) => imported !== path);
+    for (const { plays, needs } of imports.flatMap((imported) => affected.get(imported) ?? []))
       for (const [play, hosts] of plays) add([path], play, hosts, needs);
+  }
   return [...affected.values()].filter(
     ({ path }) => path === deployPlaybook || existsOn(sides.new, path),
   );
@@ -174,6 +173,7 @@ function listStopsOf(
   // A playbook that was not compared is affected through the services that it applies, or through an import.
   if (compared.length === 0)
     return [...ordinary.flatMap((play) => listStops(play.run())), ...listCompared('')];
+  // `ordinary` lacks only the plays of `deployPlaybook`.
   const appliesServices = ordinary.length < planned.length;
   return appliesServices ? [...compared, ...listCompared('')] : compared;
 }

@@ -130,7 +130,13 @@ export function ofConstant(
 
 /**
  * Keeps the types of a left side that can be the result: `or` gives its left side if that is true, and `and` if it is
- * false. A type that is fine in a condition is kept as it is.
+ * false. A type that is fine in a condition is kept as it is. If `users` is a list:
+ *
+ *     its value                     `users or x`      `users and x`
+ *     [bob]                         kept              dropped
+ *     []                            dropped           kept
+ *     [] as the default of a role   kept, doubtful    kept
+ *     either empty or not           kept              kept, doubtful
  */
 function keepIfResult(left: readonly PossibleType[], isOr: boolean): readonly PossibleType[] {
   return left.flatMap((possible): PossibleType | [] => {
@@ -142,7 +148,7 @@ function keepIfResult(left: readonly PossibleType[], isOr: boolean): readonly Po
     // A value that is certainly false before `or`, or certainly true before `and`, leaves the result to the right side.
     const leavesToRight = isTrue === !isOr;
     if ((leavesToRight && !mayBeFilled) || (isOr && type === 'none')) return [];
-    // The type is doubtful if it needs a value that the project does not show: a filled default, or an empty value.
+    // A type is doubtful, and so at most a hint, if it needs a value that the project does not show.
     const isDoubtful = possible.isDoubtful === true || (isOr ? isTrue === false : isTrue !== false);
     return { ...possible, isTrue: isOr, onlyIf: isOr ? 'filled' : 'empty', isDoubtful };
   });

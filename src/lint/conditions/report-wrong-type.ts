@@ -30,6 +30,11 @@ const typeNames: Partial<Record<PossibleType['type'], string>> = {
 /**
  * `broken` are the types other than a boolean that the condition may give. `mayWork` is true if it can also give a
  * boolean, as `enabled and name | length` does while `enabled` is false. Undefined if none of the types is reported.
+ * Otherwise it is one of three findings, which are tried in this order:
+ *
+ *     when: "'a == b'"    always true by mistake
+ *     when: probe         gives the whole result of a task
+ *     when: packages      gives another type, here a list
  */
 export function reportWrongType(
   node: Node,
@@ -57,7 +62,7 @@ export function reportWrongType(
         : undefined;
     return {
       diagnostic: diagnostic('lint/always-true-condition', node, message, { help, forGate }),
-      // In an INI file, the value has a finding of its own.
+      // In an INI file, the value has a finding of its own, which makes this one needless. A code and a place name it.
       explainedBy: from ? [diagnostic('lint/false-as-string', from.span, '')] : [],
     };
   }

@@ -173,8 +173,9 @@ function followName(name: string, search: OriginSearch): readonly Node[] {
   if (name === findItemName(task)) return followItems(task, search);
   const definitions = index(name, reader.source.path) ?? [];
   budget.left -= definitions.length;
-  // The kind `file` is a definition in a map that nothing is known to load.
+  // This drops the definitions that others hide from the reader, such as those that an earlier `set_fact` replaces.
   const [reaching] = chooseDefinitions(project, definitions, reader, name);
+  // The kind `file` is a definition in a map that nothing is known to load.
   return reaching
     .filter((definition) => definition.kind !== 'file' && runsWith(definition, reader.source))
     .flatMap(({ kind, span, value }) =>

@@ -28,6 +28,7 @@ import { findTargets } from './targeted-groups.js';
 import { oncePerRun } from './caches.js';
 import { hintIf } from './shape-findings.js';
 import { firstOfEach } from '../../base/data/distinct.js';
+import { itemAt } from '../../base/data/arrays.js';
 
 /** `group_vars` stands for a group, and `host_vars` for a host. */
 type Kind = VarsFolder['kind'];
@@ -166,12 +167,13 @@ function findMisspelled(
     );
     if (candidates.length === 0) continue;
     const supply = findSupply(files.use, hosts, name, kinds);
-    // A twin that nothing uses is the strongest sign of a mistake. With such a twin, the name is reported even if it
-    // may be meant, and only an unread source can lower the finding to a hint.
+    // A twin that nothing uses is the strongest sign of a mistake: `hosts: webserver`, if nothing names `webservers`.
     const unusedTwin = candidates.find((twin) => !isInUse(twin));
+    if (supply.isCreated) continue;
     const mayBeMeant = supply.isElsewhere || name.length < minLength;
-    const twin = unusedTwin ?? (mayBeMeant ? undefined : candidates[0]);
-    if (twin === undefined || supply.isCreated) continue;
+    if (mayBeMeant && unusedTwin === undefined) continue;
+    const twin = unusedTwin ?? itemAt(candidates, 0);
+    // Whatever may provide the name lowers the finding to a hint. Against an unused twin, only an unread source does.
     const possibleSupply =
       supply.byUnreadSource ?? (unusedTwin === undefined ? supply.byOtherProvider : undefined);
     // In a typed inventory, the play may have used the name of a tag, whose group is spelled differently.

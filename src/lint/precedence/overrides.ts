@@ -65,7 +65,8 @@ export function collectOverrides(
       const id = [identify(high), identify(low), ...lost.keys].join('\n');
       contest.overrides.push(memo(overrides, id, () => ({ ...lost, high, low, hosts: [] })));
 
-      // A value that a typed inventory shares among hosts, as a tag does, is a default for those without `host_vars`.
+      // A value of a typed inventory is not unused if the inventory reads it, or if it is a default: a value that hosts
+      // share, as that of a tag, and that only `host_vars` override.
       const isDefault = low.layer.kind !== 'host' && high.layer.kind === 'host_vars';
       const isStillNeeded = (): boolean =>
         isTypedLayer(low.layer) && (isDefault || isReadInside(variable));
@@ -78,9 +79,10 @@ export function collectOverrides(
     return contest;
   };
   const listContests = contestLister(decide);
-  // The values that some host ends up with, wholly or in part.
+  // The values that some host ends up with, wholly or in part. In the example above, `web1` enters `port: 80` in
+  // `unused`. If `db1` is not in `web`, it enters that value here, which takes it out of the result.
   const effective = new Set<string>();
-  // The entries of each layer that have lost on all hosts so far. Only these need a look on the next host.
+  // Only for speed: the entries of each layer that have lost on all hosts so far. All others are in `effective`.
   const alwaysLost = new Map<Layer, readonly Entry[]>();
   for (const { name, layers } of hosts) {
     const lostWhole = new Set<Entry>();

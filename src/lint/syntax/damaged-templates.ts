@@ -52,6 +52,7 @@ export function findDamagedTemplates(
       })),
       ...checkBraces(parsed, isDefined),
     ];
+    // A file is listed once for each use. If no play gets to this use, the file stays unchecked for the next one.
     if (findings.length > 0 && !usage.isReached()) return [];
     checked.add(place);
     return findings;
@@ -123,7 +124,11 @@ function isJinja(expression: string, isVariable: (name: string) => boolean): boo
 
 /**
  * The suspects that Jinja would evaluate if their braces were joined. It would not in a comment, a raw block or a
- * string, or with other delimiters. The parser is asked once, with a tag of the same length in place of each suspect.
+ * string, or with other delimiters. To find out, each suspect is replaced with a valid tag of the same length, so that
+ * all offsets stay. A suspect counts if the parser then finds an output at its offset:
+ *
+ *     a = { { port } }  {# { { old } } #}    the template
+ *     a = {{_       }}  {# {{_      }} #}    what is parsed; only the first tag is an output
  */
 function keepEvaluated(
   { text }: ParsedJinja,

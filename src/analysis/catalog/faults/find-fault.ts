@@ -66,6 +66,8 @@ export function findFault(
 ): Fault | undefined {
   const { controller } = job.engine;
   const falseAssertion = findFalseAssertion(job, pass.scope, call);
+  // The undefined variables that the arguments, the loop or the conditions need. `keepUndefined` keeps the names that
+  // nothing sets and that are written in the code.
   const neededNames = [...lackedNames, ...keepUndefined(job, pass.listNeededNames?.() ?? [])];
   const candidates = [
     pass.earlyFault,

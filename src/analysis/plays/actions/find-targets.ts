@@ -45,6 +45,7 @@ export function findTargets(step: TaskStep, variables: Variables, iteration: Ite
   if (!includesTasks(step.task)) return { iteration, ...findRoles(step, variables) };
   const { files } = step.run.project;
   const name = nameOfFile(step.task);
+  // Unless the name `isKnown`, `paths` are the files that fit it. `gap` is set if it may lead to a file beyond these.
   const { paths, isKnown, gap } = findNamed(step, variables, name);
   // A name without fixed text, such as `{{ hook }}`, fits every file.
   const fitsEveryFile = !isKnown && gap !== undefined && !hasFixedText(toPattern(name));
@@ -100,6 +101,8 @@ function findRoles(step: TaskStep, variables: Variables): Omit<Choice, 'iteratio
     const results = readTargets(step, entries);
     // Only a `Target` has a `key`, and only a `Gap` has a `message`.
     const roles = results.filter((result) => 'key' in result);
+    // An unknown name is reported as such, unless it has fixed text that some roles fit. For any other name, the gaps
+    // of the search are passed on, such as that of a missing role.
     if (reach === 'open' || (reach === 'fitting' && roles.length === 0))
       gaps.push(
         noteUnfound(run.project.files, 'templated', {

@@ -57,15 +57,18 @@ export function includeVars(step: TaskStep): void {
   );
   // `loads.of(host)` has one load for each iteration, and the keys of `classes` are the distinct lists of loads.
   const loadsOfAllHosts = [...loads.classes.keys()].flat();
-  // The files that were found make one write, and those that were not make another.
+  // The files that were found (`loaded`) make one write, and those that were not (`unread`) make another. The *change*
+  // of such a write is that part of a load.
   for (const part of ['loaded', 'unread'] as const) {
     const stacks = [...new Set(loadsOfAllHosts.flatMap((each) => each[part] ?? []))];
     if (stacks.length === 0) continue;
     const listEffects = (host: string): readonly Effect<Stack>[] =>
       loads.of(host).flatMap(({ iteration, isKnown, [part]: change }) => {
+        if (!change) return [];
         // The doubts are the conditions that only a run decides. They are undefined if the host skips the iteration.
-        const doubts = change && findDoubtsIn(step, host, iteration);
-        return change && doubts ? { change, doubts: isKnown ? doubts : withDoubt(doubts) } : [];
+        const doubts = findDoubtsIn(step, host, iteration);
+        // If it is not known whether these very files are loaded, `withDoubt` adds one more.
+        return doubts ? { change, doubts: isKnown ? doubts : withDoubt(doubts) } : [];
       });
     const write = toWrite(step, listEffects, stacks);
     // The loader of SOPS files may set its values as facts, which lose to the variables of a play.
@@ -91,6 +94,13 @@ function findFiles(step: TaskStep, variables: Variables, { gap }: Iteration): Fo
 
 const kind = 'include_vars';
 
+/**
+ * What one iteration loads on one host:
+ *
+ *     include_vars: db.yml                      `loaded` has the variables of that file
+ *     include_vars: "{{ probe.stdout }}.yml"    `loaded` has those of all files that fit, and `isKnown` is false
+ *     include_vars: {file: db.yml, name: db}    `loaded` has the one variable `db`, the *holder* of the file's content
+ */
 function load(step: TaskStep, variables: Variables, iteration: Iteration): Load {
   const { node, args } = step.task;
   const { layers, keep } = step.run.interpreter;

@@ -156,7 +156,8 @@ function withOrderNotes({ orderNotes = [] }: Iteration, assignment: Assignment):
 
 /**
  * The fact after one more iteration. If the earlier assignment has all the doubts of the new one, the new one runs
- * whenever the earlier has, and replaces it. Otherwise the variable may have either value.
+ * whenever the earlier has, and replaces it. Otherwise the variable may have either value. With `loop: [1, 2]`,
+ * `x: "{{ item }}"` sets `x` to 2. If the task also has a `when` that only a run decides, it may set `x` to 1 or to 2.
  */
 function reassign(earlier: Fact | undefined, next: Assignment, doubts: readonly Condition[]): Fact {
   const fact = { ...next, doubts: isTemplated(next.name) ? withDoubt(doubts) : doubts };
@@ -180,6 +181,7 @@ export function assign(step: TaskStep, variables: Variables, entry: Entry): Assi
   const { controller } = step.run.interpreter;
   const isNewCore = controller !== undefined && controller.oldCore === undefined;
   if (node === undefined || word === null || isNewCore) return { entry, name, value };
+  // The boolean keeps the place and the marks of the text. The group in the pattern matches only the words for true.
   const flag = { ...node, kind: 'bool', value: word[1] !== undefined } as Node;
   return { entry, name, value: oneOf([value, knownValue(flag)], entry) };
 }
@@ -213,6 +215,7 @@ export function toLayer(step: TaskStep, kind: Kind, { entry, name, value }: Assi
   // again, and show the parts of it that are known.
   const hasRecipe =
     node === undefined && kind === 'set_fact' && !isTemplated(name) && isRepeatable(step);
+  // `keyOfOrigin` tells equal values apart that were computed from other inputs.
   const inputsKey = keyOfOrigin(value.kind === 'unknown' ? value.parts : node);
   const isUnlogged = hasFlag(step, 'no_log');
   // A value that is just as written is identified by `entry` already.

@@ -11,32 +11,23 @@ import { describeSourceFault } from '../../../analysis/catalog/faults/describe-f
 import { oncePerObject, memo } from '../../../base/data/memo.js';
 import { nameOf } from '../../../analysis/host-files/contents.js';
 import { certainlyDiffer, type Digests } from '../../../analysis/host-files/digests.js';
-import {
-  inBrackets,
-  knownText,
-  type Content,
-  type FileWrite,
-  type Inputs,
-  type Segment,
-} from '../../../analysis/host-files/model.js';
-import { groupedBy } from '../../../base/data/grouped-by.js';
+import { knownText, type Content, type FileWrite } from '../../../analysis/host-files/model.js';
 import { isSecretFile } from '../../../base/secrecy/secret-files.js';
 import { formatLocation } from '../../../base/source/position.js';
 import { counted } from '../../../base/text/counted.js';
-import { shorten } from '../../../base/text/shorten.js';
 import { listInputs } from '../../../formats/jinja/template-files.js';
 import { describeConditions } from '../../../query/render/describe-conditions.js';
-import { readsSecret, showCode } from '../../../query/render/show-content.js';
-import { mapBoth, type Both, keepUnshared } from '../../model/both.js';
+import { readsSecret } from '../../../query/render/show-content.js';
+import { mapBoth, type Both } from '../../model/both.js';
 import { splitLines } from '../file-lines.js';
 import type { FileChange } from '../../model/file-changes.js';
 import { openTemplates, type OpenedTemplates } from '../looked-up-templates.js';
 import { publishName } from '../rendered-secrets.js';
 import type { HidingRules } from '../hiding-rules.js';
 import { publishLines } from '../publish-lines.js';
-import { describeReason, explainOnce } from './changed-inputs.js';
+import { explainOnce } from './changed-inputs.js';
 import { showConditions } from '../publish-conditions.js';
-import { nameSome } from '../../../base/text/some-names.js';
+import { compareHoles } from './compare-holes.js';
 
 export type Description = Pick<FileChange, 'status' | 'remarks' | 'lines'>;
 
@@ -52,13 +43,14 @@ export function describeChange(
 ): Description | undefined {
   if (current === undefined) return withoutLines('no longer written', []);
   const { content } = current;
-  // A content that cannot be rendered has no `segments`. It is reported here unless the old side failed too.
-  if (!('segments' in content) && (old === undefined || 'segments' in old.content))
+  // A content that cannot be rendered has no `segments`. Only a new failure is reported here.
+  const hasFailedBefore = old !== undefined && !('segments' in old.content);
+  if (!('segments' in content) && !hasFailedBefore)
     return withoutLines('fails', [
       `${formatLocation(content.span ?? current.span)}: ${describeSourceFault(content)}`,
     ]);
-  // Both sides fail only for undefined names (`withHoles`). The new side lacks a further name, since `pairFiles` would
-  // otherwise have turned the undefined names into holes.
+  // A failure has `withHoles` if it is only due to undefined names. Had the new side no undefined name beyond those of
+  // the old side, `pairFiles` would have turned these names into holes, and neither side would fail here.
   if ([old?.content, content].every((version) => version?.kind === 'fails' && version.withHoles))
     return withoutLines('fails', ['it now reads another name that is not defined']);
   if (old === undefined) return withoutLines('added', describeSize(content));
@@ -181,7 +173,7 @@ function describeContents(writes: Both<FileWrite>, tools: Tools): Aspect | undef
   const unopened = { old: old.segments, new: current.segments };
   // The result of a lookup of `template` is one hole if any part of that template is. `openTemplates` replaces it with
   // those parts, which may prove a difference. `exact` is the version that may serve as such a proof, and
-  // `opened.shown` the version to print.
+  // `opened.shown` the version to print. `exact` is `unopened` itself if there is no such version.
   const opened = openTemplates(unopened, tools);
   const { exact } = opened;
   const isCertain =
@@ -221,48 +213,6 @@ function areOtherBytes(...contents: readonly Content[]): boolean {
     return inputs.some(({ kind }) => kind === 'secret') ? undefined : inputs[0]?.text;
   });
   return !bytes.includes(undefined) && bytes[0] !== bytes[1];
-}
-
-/**
- * A hole, or a branch of an `if` or `for` that only a run decides: its code, and the variables and files that it has
- * read.
- */
-interface Unknown {
-  readonly written: string;
-  readonly inputs: Inputs;
-}
-
-function listUnknown(segments: readonly Segment[]): readonly Unknown[] {
-  return segments.flatMap((segment) => {
-    if (segment.kind === 'open')
-      return segment.branches.flatMap((branch) => [branch, ...listUnknown(branch.segments)]);
-    return segment.kind === 'hole' ? segment : [];
-  });
-}
-
-/**
- * Remarks on the holes that have the same code on both sides, but read other values. Those with the same reason
- * share a remark.
- */
-function compareHoles(contents: Both<readonly Segment[]>, digests: Digests): readonly string[] {
-  const holesByCode = mapBoth(contents, (segments) =>
-    groupedBy(listUnknown(segments), ({ written }) => written),
-  );
-  const reasons = [...holesByCode.new].flatMap(([written, current]) => {
-    const inputsOfHoles = mapBoth(
-      { old: holesByCode.old.get(written) ?? [], new: current },
-      (ofSide) => ofSide.map(({ inputs }) => inputs),
-    );
-    const differing = keepUnshared(inputsOfHoles, digests.ofInputs);
-    return differing.old.length > 0 && differing.new.length > 0
-      ? { written, reason: describeReason(differing) }
-      : [];
-  });
-  return Array.from(
-    groupedBy(reasons, ({ reason }) => reason),
-    ([reason, alike]) =>
-      `${nameSome(alike.map(({ written }) => inBrackets(shorten(showCode(written, true), 60))))} may change, because ${reason}`,
-  );
 }
 
 /** Without `mode`, a file keeps the one that it has, so only two known values make a certain change. */
