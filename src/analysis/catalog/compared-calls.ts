@@ -6,8 +6,9 @@
  *       register: result
  *       failed_when: result.rc > max_code         # changes with the value of `max_code`
  *
- * So `forComparison` adds such values to the *inputs* of the call, which are all that it has read. The other functions
- * say what the *holes* of a call depend on, the parts of its texts that only a run knows.
+ * So `forComparison` adds such values to the *inputs* of the call, which are all that it has read, in lists that may
+ * be nested. The other functions say what the *holes* of a call depend on, the parts of its texts that only a run
+ * knows.
  */
 import { once, oncePerObject } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';

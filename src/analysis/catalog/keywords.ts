@@ -62,11 +62,14 @@ export function readArguments(
   /** Adds the entries of a map. Any other value, and a command, stays one argument under `key`. */
   const addAll = (key: string, node: Node | undefined): void => {
     const value = node && node.kind !== 'null' ? read(node, [key]) : undefined;
-    if (value?.kind !== 'map' || (node === freeForm && takesCommand(module))) add(key, value);
-    else for (const [name, part] of value.entries) add(name, part);
+    const isCommand = node === freeForm && takesCommand(module);
+    if (value?.kind === 'map' && !isCommand)
+      for (const [name, part] of value.entries) add(name, part);
+    else add(key, value);
   };
   for (const { key, value } of lastOfEach(entries, (entry) => entry.key))
     add(key, read(value, [key]));
+  // `freeForm` is what follows the module without a key, as in `command: ls` or `apt: "{{ options }}"`.
   addAll('_raw_params', freeForm);
   addAll('_variable_params', nodeAt(step.node, 'args'));
   const defaults = listDefaults(step).findLast(
@@ -79,6 +82,7 @@ export function readArguments(
 /** Before 2.16.8 and 2.17.1, ansible-core gives no defaults to a module that `action` or `local_action` names. */
 function missesDefaults({ task, run }: TaskStep): boolean {
   const version = run.interpreter.controller?.version ?? '';
+  // `findModule` finds only a module that is a key of the task, as in `apt: …`.
   return /^2\.(?:1[0-5]|16\.[0-7]|17\.0)(?!\d)/.test(version) && !findModule(task.node);
 }
 
@@ -215,6 +219,7 @@ export const playKeywords: readonly string[] =
 /** The last `set_fact` or `register` of a variable before a step. Undefined unless it is a `register`. */
 export function findLastRegister({ run, time }: Step, name: string): Write<unknown> | undefined {
   const writes = run.state.facts.find([name]);
+  // The writes are in the order of the run, and `countWrites` counts those before `time`.
   const last = writes[countWrites(writes, time) - 1];
   return listRegistered(last?.step.node).some((registered) => registered.name === name)
     ? last

@@ -32,7 +32,7 @@ export const sourceKey =
 /**
  * What a call depends on through the files that it names: their bytes, the names of the files in a folder, and what a
  * template among them reads. `decisive(label, text)` makes an input whose text `diff` compares, and `anything` says
- * that the call may read more.
+ * that the call may read more. Lists of inputs may be nested.
  */
 export function listNamedInputs(
   job: TaskJob,

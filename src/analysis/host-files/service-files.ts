@@ -52,19 +52,22 @@ export function openConfigWriter(
   const step = endOf(planForAnyHost(interpreter, emptyPlay).run());
   const engine = engineOf(step.run);
   const write = (placed: PlacedConfig, viewpoint: Viewpoint): FileWrite => {
-    // `locate` finds the files that the template includes or looks up.
+    // `locate` finds the files that the template includes or looks up. The search starts from the file of the template,
+    // if there is one, and from the `source` of the inventory that declares it.
     const { template = { file: undefined, source: placed.config.source } } = placed.config;
     const locate = (_subfolder: string, name: string): string | undefined =>
       listIncludeFolders(template, { inventoryFolder, playbookFolder })
         .flatMap((base) => [resolve(base, 'files', name), resolve(base, name)])
         .find(project.files.exists);
     const sources = openSources(access, { locate, home: undefined }, engine.note);
+    // Scopes ask for a way to open the files of each step's lookups. There is only one step, so all use `sources`.
     const scopes = createScopes(engine, () => () => sources);
     return writeConfig({ access, engine, scopes, sources }, placed, viewpoint);
   };
   return {
     step,
-    // Hosts that are alike share the result.
+    // Hosts that give the template the same values share the result. The key is the config, because `placeConfigs`
+    // wraps it in a new object each time.
     write: (placed, host) =>
       askShared({ step, host }, placed.config, (viewpoint) => write(placed, viewpoint)),
   };

@@ -35,7 +35,10 @@ export function listGalaxyFolders(
   return home ? [resolve(system.cwd, home, kind)] : [];
 }
 
-/** The folders named `ansible_collections` in which collections may be installed. */
+/**
+ * The folders named `ansible_collections` in which collections may be installed. If the playbook at hand is imported,
+ * `run.start` is the folder of the one that is run.
+ */
 const listCollectionFolders = oncePerFolder((system, { path, config, run }) =>
   [
     ...[run?.start ?? [], path].flat().map((folder) => join(folder, 'collections')),
@@ -159,6 +162,8 @@ export function findCollectionAround(
   folder: PlaybookFolder,
   playbook: string,
 ): string | undefined {
+  // In `…/ansible_collections/acme/web/playbooks`, the two parts after `index` are the name, and end the folder
+  // `around`.
   const parts = dirname(playbook).split(sep);
   const index = parts.indexOf('ansible_collections');
   if (index < 0 || index + 3 > parts.length) return undefined;

@@ -104,8 +104,8 @@ export function describeCreated(
     .map(toPattern)
     .filter(hasFixedText)
     .map((parts) => parts.map(spellPart));
-  // The templates that read only facts are removed, and each other one leaves a `{{`. So the text equals its fixed
-  // parts exactly if all its templates read only facts.
+  // Only the templates that read nothing but facts are removed: `os_{{ ansible_distribution }}` gives `os_`, which is
+  // its fixed text, while `os_{{ stage }}` gives `os_{{`, which is not.
   const isOfFacts =
     replaceTemplates(text, (code) => (readsOnlyFacts(code) ? '' : '{{')) ===
     toPattern(text).join('');
@@ -144,22 +144,20 @@ export function listCreatedNames({ action, args }: Task, kind: Created['kind']):
   return keys.flatMap((key) => itemsAt(args, key));
 }
 
-/**
- * For each play, its first and last position in each run that has it. A run is one playbook, or all playbooks in turn
- * if the user has named them.
- */
+/** The plays that run in turn: those of one playbook, or those of all playbooks if the user has named them. */
+type Run = readonly Play[];
+
+/** The first and the last index of one play, in each run that has it. */
+type Positions = Map<Run, { readonly first: number; readonly last: number }>;
+
 const positionsOf = oncePerObject(({ playbooks, isNamed }: Project) => {
   const runs = isNamed
     ? [playbooks.flatMap(({ plays }) => plays)]
     : playbooks.map(({ plays }) => plays);
-  const positions = new Map<Play, Map<unknown, { first: number; last: number }>>();
+  const positions = new Map<Play, Positions>();
   for (const run of runs)
     for (const [index, play] of run.entries()) {
-      const byRun = memo(
-        positions,
-        play,
-        () => new Map<unknown, { first: number; last: number }>(),
-      );
+      const byRun = memo(positions, play, (): Positions => new Map());
       byRun.set(run, { first: byRun.get(run)?.first ?? index, last: index });
     }
   return positions;

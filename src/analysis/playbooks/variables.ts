@@ -139,6 +139,7 @@ export function createTemplateRunner(
     };
     return {
       ...lookups,
+      // `['']` is the path that would name the value in a cycle of variables. This value is no variable, and has none.
       evaluate: (node) =>
         evaluate(node, takesVisible ? forVisibleNames : forNames, (job) =>
           toValue(job, job.evaluator.evaluate(job.scope, node, [''])),
@@ -225,7 +226,8 @@ interface NestedEvaluators extends Pick<TemplateRunner, 'countReads'> {
 
 /**
  * Gives each level of nesting its own evaluator. That is needed because reading a variable may evaluate an earlier
- * task, and an evaluator cannot be entered twice.
+ * task, and an evaluator cannot be entered twice. If `{{ url }}` reads the result of `set_fact: url={{ host }}`, then
+ * `{{ host }}` is evaluated at depth 1, while the evaluator of depth 0 waits.
  */
 function createNestedEvaluators(
   readController: (() => Controller) | undefined,
@@ -261,9 +263,8 @@ function createNestedEvaluators(
     run(choices, question) {
       const { span, attempt, tolerance } = question;
       const notesReads = tolerance.notesReads === true;
-      const evaluator = memo(evaluatorsByDepth, `${depth++} ${notesReads}`, () =>
-        create(notesReads),
-      );
+      const evaluator = memo(evaluatorsByDepth, `${depth} ${notesReads}`, () => create(notesReads));
+      depth++;
       try {
         const findUnknown = (result: Evaluation): UnknownValue | undefined => {
           const unknown = findCause(result, question);

@@ -65,8 +65,10 @@ export function subfolderOf({ run, task, node }: Step): string {
 }
 
 /**
- * Looks up an evaluated name. `keep` caches the result, so a task that runs again in the same roles needs no second
- * search.
+ * Looks up an evaluated name. With `task`, a name such as `{{ item }}` stands for the strings in its loop and `vars`.
+ *
+ * `keep` caches the result for the node of the task, which already fixes the task and its file. So the key needs only
+ * the name and the other places where the search starts: the folder of the playbook, and the roles.
  */
 function locateAt(step: Step, subfolder: string, name: ResolvedName, task?: Task): Found {
   const { run, play, node } = step;
@@ -192,7 +194,11 @@ function listNames(variables: Variables, terms: readonly Node[]): readonly strin
   });
 }
 
-/** Collects the files that `first_found` may pick. It stops at the first fully evaluated name that has a file. */
+/**
+ * Collects the files that `first_found` may pick. It stops at the first fully evaluated name that has a file. Take
+ * `["os-{{ os }}.yml", default.yml, other.yml]` where only a run knows `os`. The result is each `os-*.yml` and
+ * `default.yml`, and it is known only if no `os-*.yml` exists.
+ */
 function searchTerms(
   step: Step,
   variables: Variables,
@@ -210,13 +216,14 @@ function searchTerms(
     const files = located.paths.filter(project.files.isFile);
     for (const path of files) paths.add(path);
     // `reach` is `known` if no template is left in the name, `fitting` if only files with its fixed text can be meant,
-    // and `open` if any file can. The result stays known if the name certainly has no file, or is `known` and has one.
-    isKnown &&= files.length === 0 ? name.reach !== 'open' : name.reach === 'known';
-    isKnown &&= paths.size <= 1;
+    // and `open` if any file can.
+    const isPassedOver = files.length === 0 && name.reach !== 'open';
+    const isPicked = files.length > 0 && name.reach === 'known';
+    isKnown &&= (isPassedOver || isPicked) && paths.size <= 1;
     // The name may lead to files that were not listed: anywhere, outside the project, or beyond a limit.
     if (name.reach === 'open' || located.isOutside === true || located.isCut === true)
       gap ??= noteUnlocated(project, { ...located, paths: [] }, { ...name, written }, step.node);
-    if (name.reach === 'known' && files.length > 0) break;
+    if (isPicked) break;
   }
   const skips = terms.some((term) => flagOf(nodeAt(follow(variables, term), 'skip')) === true);
   if (!skips && names.length === 0) gap = noteOpenName(step, 'first_found');

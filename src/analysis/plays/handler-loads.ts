@@ -28,6 +28,7 @@ import { withKeywords, isReachedByAll } from './conditions.js';
 import { roleScope, listUses } from './role-scope.js';
 import type { Flush, HandlerLoad, Step } from './trace.js';
 import { listChain } from './open-conditions.js';
+import { firstOfEach } from '../../base/data/distinct.js';
 
 export interface FileLoad extends HandlerLoad {
   readonly path: string;
@@ -105,9 +106,17 @@ type Load = Pick<FileLoad, 'role' | 'path'>;
 
 /**
  * Takes the loads of one file, and returns those that still count, each with its full description. It goes from the last
- * load to the first. A load is dropped if a later one has replaced it by the time at which its handlers could run.
- * There are three exceptions: `hasIrreplaceable`, `isForOldCore` and `listens`.
- * `flushTask` is the `meta` task that asks for the flush.
+ * load to the first. A load is dropped if a later one has replaced it by the time at which its handlers could run:
+ *
+ *     roles: [web]                     # load A, there from the start
+ *     tasks:
+ *       - include_role: {name: web}    # load B, there from this task on
+ *
+ * A counts as long as a task before the include may have notified its handlers. It is dropped once `flushedAt` has
+ * passed the include. If B were a second entry in `roles`, A would be dropped from the start.
+ *
+ * There are three exceptions: `hasIrreplaceable`, `isForOldCore` and `listens`. `flushTask` is the `meta` task that
+ * asks for the flush.
  */
 function dropReplaced(
   loads: readonly [Load, ...Load[]],
@@ -125,18 +134,20 @@ function dropReplaced(
   const listens = handlers.some(({ node }) => nodeAt(node, 'listen'));
   // ansible-core 2.14 takes all loads with the same key for one role. It runs the handlers of the first load that has
   // the key of the last static one.
-  const loadsByOldRole = groupedBy(loads, ({ role }) => keyInOldCore(role) ?? role);
+  const firstOfOldRoles = new Set(firstOfEach(loads, ({ role }) => keyInOldCore(role) ?? role));
   const lastStaticKey = keyInOldCore(
     (loads.findLast(({ role }) => !isIncluded(role)) ?? loads[0]).role,
   );
+  const loadOfOldCore =
+    lastStaticKey === undefined
+      ? undefined
+      : loads.find(({ role }) => keyInOldCore(role) === lastStaticKey);
   // The earliest time at which one of the later loads is certainly there.
   let replacedFrom = Infinity;
   return loads.toReversed().flatMap((load) => {
     const { role } = load;
     const since = findLoadingTime(role);
-    const key = keyInOldCore(role);
-    const isFirstOfOldRole = loadsByOldRole.get(key ?? role)?.[0] === load;
-    const isForOldCore = isFirstOfOldRole && key !== undefined && key === lastStaticKey;
+    const isForOldCore = load === loadOfOldCore;
     const isReplaced = replacedFrom <= Math.max(since, flushedAt);
     const { conditions } = role.scope;
     if (isAlwaysLoaded(role)) replacedFrom = Math.min(replacedFrom, since);
@@ -144,7 +155,8 @@ function dropReplaced(
     // condition of the use, then every host that flushes has loaded the file.
     else if (flushTask?.scope.conditions[conditions.length - 1] === conditions.at(-1))
       replacedFrom = -Infinity;
-    const isKept = !isReplaced || hasIrreplaceable || isForOldCore || (listens && isFirstOfOldRole);
+    const isKept =
+      !isReplaced || hasIrreplaceable || isForOldCore || (listens && firstOfOldRoles.has(load));
     return isKept ? [[load, { ...load, uses, since, isForOldCore }] as const] : [];
   });
 }

@@ -116,11 +116,10 @@ function makeParentStep(start: Step, flush: Flush, load?: FileLoad): Step {
   };
   // The second condition is the flush. Its `enters` gives the doubts for a host, or undefined if the host stays out.
   const enters = load && isIncluded(role) ? doubtsOfIncludedRole(load) : () => mayRun;
+  let scope = withCondition(baseScope, { enters, flush, load });
   // Each `when` that the role's tasks inherit follows.
-  const scope = (load ? role.scope.conditions : []).reduce(
-    (inner, { when }) => (when ? withCondition(inner, { when }) : inner),
-    withCondition(baseScope, { enters, flush, load }),
-  );
+  for (const { when } of load ? role.scope.conditions : [])
+    if (when) scope = withCondition(scope, { when });
   return { ...role, scope, isHandler: true };
 }
 
@@ -176,11 +175,13 @@ function followNotification(
     );
   };
   // An import of handlers and a handler in a block always count.
-  if (!action.startsWith('import') && blocks.length === 0 && ![...notified].some(fits))
-    return false;
-  // The actions that start with `i` are the includes and imports. They may notify anything, and a template fits any
-  // name.
-  const notifiedInTurn = action.startsWith('i') ? ['{{ any }}'] : stringsAt(node, 'notify');
+  const mayBeNotified =
+    action.startsWith('import') || blocks.length > 0 || [...notified].some(fits);
+  if (!mayBeNotified) return false;
+  // An include or import may notify anything. A template stands for that, since it fits any name.
+  const notifiedInTurn = /^(?:include|import)/.test(action)
+    ? ['{{ any }}']
+    : stringsAt(node, 'notify');
   for (const text of notifiedInTurn) notified.add(text);
   return true;
 }

@@ -83,6 +83,9 @@ export function dependsOnGroupOrder(node: ExpressionNode, group?: UnorderedGroup
 /**
  * Whether a result depends on an order that is left to chance. `isShuffled` says whether a part has such an order, and
  * returns undefined if the parts inside it decide.
+ *
+ * The search goes from the last operation inwards. In `a | union(b) | join`, `join` leaves the answer to its parts, and
+ * `union` is shuffled. In `a | union(b) | sort | join`, it meets `sort` first, and from there on asks only about items.
  */
 function dependsOnOrder(
   node: ExpressionNode,

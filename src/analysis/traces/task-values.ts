@@ -126,6 +126,8 @@ function findViewpoints(
 
 /** Whether the host can get as far as the condition of `owner`, whether that condition is then true or false. */
 function mayReachCondition(step: Step, owner: Node, host: string): boolean {
+  // The step inherits the `when` of each block, role and import around it. One that is written in another file, or
+  // before `owner`, is taken to lie around `owner`.
   const isOutsideOwner = ({ when }: Condition): boolean =>
     when?.[0]?.source !== owner.source || when[0].start < owner.start;
   // The `when` of `owner` and those inside it are replaced by conditions without a test, which only may hold.
@@ -141,7 +143,8 @@ function mayReachCondition(step: Step, owner: Node, host: string): boolean {
 
 /**
  * Makes up plays of one task that lead to a file of tasks. A file outside roles is included. For a file in a role, one
- * play imports the role, and another imports it with this file as `tasks_from`. `keep` caches the plays.
+ * play imports the role, and another imports it with this file as `tasks_from`. `keep` caches the plays by their
+ * arguments, which have the whole path. `span` only gives the made-up nodes a position.
  */
 function makeUpPlays({ project, keep }: Interpreter, span: Span, path: string): readonly Play[] {
   const role = liesIn(project, path, 'tasks', 'handlers', 'meta')

@@ -88,8 +88,8 @@ export function withoutIncluded(
   const isInEntryFolder = ({ source }: OtherInventory): boolean =>
     isWithin(dirname(entry), source.path);
   const otherTyped = inventories.filter((other) => !isIncluded(other) && !isOrdinary(other));
-  // The includes of the other typed inventories are not read. Any of them may include a file outside the folder of
-  // `entry`, but only one within that folder may include a file in it.
+  // The includes of the other typed inventories are not read. If `entry` lies in `prod/`, one in `test/` may well
+  // include `common/web.yml` too, but only another one in `prod/` is taken to include `prod/web.yml`.
   const mayBeShared = (file: OtherInventory): boolean =>
     otherTyped.some((other) => isInEntryFolder(other) || !isInEntryFolder(file));
   return inventories.filter((other) => !isIncluded(other) || mayBeShared(other));
@@ -187,6 +187,7 @@ function findImportSource(
       hosts.every((host) => held.some((inventory) => inventory.mentions('host_vars', host))),
     )
     .map(([path]) => path);
+  // If `envs/prod/hosts` has all hosts, so do `envs/prod` and `envs`. Each of these is the parent of another match.
   const parents = new Set(withAllHosts.map((path) => dirname(path)));
   const innermost = withAllHosts.filter((path) => !parents.has(path));
   return innermost.length === 1 ? innermost[0] : undefined;

@@ -44,6 +44,7 @@ export function explainOpenName(project: Project, path: string): FileReason | un
     return undefined;
   // `other` is any folder without a meaning to Ansible, unlike `tasks/` or `group_vars/`.
   if (!liesIn(project, path, 'other')) return undefined;
+  // The last argument would resolve the links in an absolute name. No open name is absolute as it is written.
   const name = listOpenNames(project).find(({ written }) =>
     mayNamePath(written, path, (folder) => folder),
   );
@@ -130,6 +131,7 @@ function isLeftToInventory(project: Project, name: string, seen = new Set<string
   // A loop's item and Ansible's own variables do not come from the inventory. `seen` ends a cycle of variables.
   if (name === 'item' || !isUsersName(name) || !addIfNew(seen, name)) return false;
   return findDefinitions(project, name).definitions.every(({ value, isComputed }) => {
+    // A definition without a written value counts only if it is computed.
     if (value === undefined || isComputed) return isComputed === true;
     const isEmpty = stringsIn([value]).join('') === '';
     return (

@@ -23,6 +23,7 @@ export interface Claims {
   readonly unclaimed: readonly ChangedFile[];
 }
 
+/** The lists of files get narrower: `all` includes `differing`, which includes `reachable`. */
 export interface ChangedFiles {
   readonly all: readonly ChangedFile[];
   /** The changed files in `group_vars` and `host_vars`, for each group or host. */
@@ -53,7 +54,8 @@ export function findClaims(
     findReaches(sides, file, existsOn(sides.new, file.new) ? 'new' : 'old');
   const isUnreadSource = (file: ChangedFile): boolean =>
     sides.old.unreadSources.includes(file.old) || sides.new.unreadSources.includes(file.new);
-  // A source of the inventory that was not read, such as a script, counts as used.
+  // A reachable file only may be used, and this keeps those that are. A source of the inventory that was not read, such
+  // as a script, counts as used.
   const used = new Set(
     reachable.filter((file) => isUnreadSource(file) || listUses(file).length > 0),
   );

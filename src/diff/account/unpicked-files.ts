@@ -88,7 +88,10 @@ interface Visit {
   readonly call: Call;
 }
 
-/** The calls of all tasks that the parts of the change in `causes` may affect. */
+/**
+ * The calls of all tasks that the parts of the change in `causes` may affect. `reached` has the calls of each side by
+ * task and host, and `causesByTask` says which parts of the change reach each task.
+ */
 function listVisits(
   { reached, causes: causesByTask }: CatalogDiff,
   causes: Causes,

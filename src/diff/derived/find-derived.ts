@@ -85,6 +85,9 @@ export function withDerivedValues(
   // The variables that have a template. One that has changed itself is evaluated too, to show its results.
   const templatedNames = new Set([...readers.values()].flatMap((names) => [...names]));
   // The variables to evaluate. A host without a change of its own can differ only through what it reads of other hosts.
+  // If `domain` changes on web1:
+  //     url: "http://{{ domain }}/"           is evaluated only on web1
+  //     peer: "{{ hostvars.web1.domain }}"    is evaluated on every host
   const namesOnAnyHost = [...readersOfOtherHosts.keys()].sort(byCodePoint);
   const namesOnChangedHosts = [
     ...new Set([
@@ -114,6 +117,7 @@ export function withDerivedValues(
   const soleChanges = indexSoleChanges(changes);
   for (const pair of request.pairs) {
     const { name: host } = pair.new.host;
+    // A host with several changes is a key of `soleChanges` too.
     const names = changesGroups || soleChanges.has(host) ? namesOnChangedHosts : namesOnAnyHost;
     if (names.length === 0) continue;
     const scopes = mapBoth(sides, (side, key) => side.openScope(pair[key]));

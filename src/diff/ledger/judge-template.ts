@@ -152,7 +152,14 @@ function isInRendering(rendering: string, line: string): boolean {
   return line.split(jinjaTag).every((piece) => rendering.includes(piece.trim()));
 }
 
-/** Splits a template into tidied lines, and follows its `if` and `for` blocks to give each line its branch. */
+/**
+ * Splits a template into tidied lines, and follows its `if` and `for` blocks to give each line its branch:
+ *
+ *     {% if tls %}    starts branch 1
+ *     listen 443      is in branch 1
+ *     {% else %}      starts branch 2, which keeps the guard `{% if tls %}`, and is assumed if branch 1 is
+ *     {% endif %}     still belongs to branch 2
+ */
 function readLines(template: string, assumedNames: ReadonlySet<string>): readonly TemplateLine[] {
   const namesAssumed = (code: string): boolean =>
     (code.match(/\w+/g) ?? []).some((word) => assumedNames.has(word));

@@ -102,15 +102,16 @@ function foldVariants(effects: readonly Effect[]): readonly Effect[] {
 
 /** Replaces the effects beyond the limits on rows with one row for each kind and set of hosts. */
 function foldOverflow(effects: readonly Effect[]): readonly Effect[] {
-  const rowsLeft = { addedOrRemoved: maxAddedRows, following: maxFollowingRows };
+  const rowsLeft = { addedOrRemoved: maxAddedRows, changed: maxFollowingRows };
   const overflow = new Set<Effect>();
   const editsFirst = effects.toSorted(
     (left, right) => Number(right.isEdited) - Number(left.isEdited),
   );
   for (const effect of editsFirst) {
-    const kind = isAddedOrRemoved(effect) ? 'addedOrRemoved' : 'following';
-    // What the user has edited is never folded, except for added or removed tasks.
-    if (effect.isEdited && (kind === 'following' || effect.noun === 'variable')) continue;
+    const kind = isAddedOrRemoved(effect) ? 'addedOrRemoved' : 'changed';
+    // A change that the user has written is never folded and uses up no rows. The same goes for a variable that the
+    // user has added or removed, but not for such a task or file.
+    if (effect.isEdited && (kind === 'changed' || effect.noun === 'variable')) continue;
     if (rowsLeft[kind] <= 0) overflow.add(effect);
     rowsLeft[kind] -= effect.rows.length;
   }

@@ -93,6 +93,9 @@ function keyOf(finding: object): unknown {
 /**
  * Merges the copies of a finding, field by field and at any depth. The `unitedLists` are united, and all else is equal
  * anyway. `key` is the name of the field that the copies come from.
+ *
+ * The casts are safe because there is at least one copy, and all have the same `keyOf`. So they have the same fields,
+ * and the result is rebuilt in the shape of the first.
  */
 function joinCopies<Value>(copies: readonly Value[], key = ''): Value {
   const [first] = copies as [Value];

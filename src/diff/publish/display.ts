@@ -63,7 +63,6 @@ export function displayChange(change: Change): DisplayedChange {
   return { ...change, ...aspects };
 }
 
-/** A value that is encrypted or sensitive on the other side is redacted here too, and so is one that `no_log` hides on either side. */
 function displayValue(value: ComparedValue): DisplayValue {
   switch (value.kind) {
     case 'secret':
@@ -80,11 +79,19 @@ function displayValue(value: ComparedValue): DisplayValue {
       const marker = JSON.stringify({ $unknown: { ref, type, reason, text } });
       return { json: marker, words: text, isSecret: false };
     }
-    case 'node':
-      return mayBeSecret(value.node, value.counterpart) ||
-        [value.node, value.counterpart].some((node) => node && holdsUnlogged(node))
-        ? redactedDisplay
-        : displayNode(mirrorSecrets(value.node, value.counterpart), value.keys);
+    case 'node': {
+      // `counterpart` is the value on the other side. If a change encrypts `abc`, the old side must not show `abc`
+      // either.
+      const { node, counterpart, keys } = value;
+      // All is hidden if only the other side is sensitive, or if a task with `no_log` has set either side.
+      if (
+        mayBeSecret(node, counterpart) ||
+        [node, counterpart].some((side) => side && holdsUnlogged(side))
+      )
+        return redactedDisplay;
+      // Otherwise `mirrorSecrets` marks just the parts that may be the plain text of a secret on the other side.
+      return displayNode(mirrorSecrets(node, counterpart), keys);
+    }
   }
 }
 

@@ -115,7 +115,8 @@ function findPartners(
   const takeSimilar = (item: Item): Item | undefined => {
     const candidates = unpaired.slice(next, next + maxSkipped + 1);
     const shares = candidates.map((other) => shareOfEqualKeys(other.compared, item.compared));
-    // `best` is -1 if no share reaches 0.5. Then `next` stays as it is, and the result is undefined.
+    // `maxOf` gives at least 0.5, so `best` is -1 if all shares are lower. Then `next` stays as it is, and the result
+    // is undefined.
     const best = shares.indexOf(maxOf(shares, 0.5));
     next += best + 1;
     return candidates[best];

@@ -4,7 +4,7 @@
  * a value that differs between the old and the new call, and `publishCall` for a call that only one side makes.
  *
  * A *leaf* is a scalar in an argument, as a list of *segments*: plain `text`, the `value` of a `{{ … }}`, or a `hole`
- * whose value only a run knows. `publish-lines.ts` compares two leaves like small files. `nameOf` gives the text of a
+ * whose value only a run knows. `publish-leaves.ts` compares two leaves like small files. `nameOf` gives the text of a
  * leaf, with the code in place of each hole and secret.
  */
 import type { Call } from '../../analysis/catalog/model.js';
@@ -20,16 +20,9 @@ import type { Segment } from '../../formats/jinja/template-files.js';
 import { listLeaves } from '../../analysis/host-files/arguments.js';
 import { callOf } from '../../analysis/catalog/keywords.js';
 import { showCode } from '../../query/render/show-content.js';
-import { findSecretLeaves, isCommandKey, typedValue } from '../../query/tasks/show-arguments.js';
+import { findSecretLeaves, isCommandKey } from '../../query/tasks/show-arguments.js';
 import { mapBoth, type Both } from '../model/both.js';
-import {
-  arrowLine,
-  contrast,
-  line,
-  remarkLine,
-  maxValueLength,
-  type ChangeLine,
-} from '../model/change-line.js';
+import { contrast, line, type ChangeLine } from '../model/change-line.js';
 import { nameOf } from '../../analysis/host-files/contents.js';
 import type { HidingRules } from './hiding-rules.js';
 import { publishLines } from './publish-lines.js';
@@ -37,7 +30,6 @@ import { isUndefinedName } from './hide-lines.js';
 import { splitLines } from './file-lines.js';
 import { actionOf, type SideKey } from '../model/model.js';
 import { listChain } from '../../analysis/traces/steps.js';
-import { openTemplates } from './looked-up-templates.js';
 import { publishChecks, publishCondition } from './publish-conditions.js';
 import {
   listLabelledSecrets,
@@ -45,7 +37,8 @@ import {
   listSecretsOfSecretFile,
 } from './rendered-secrets.js';
 import type { SecretPath } from '../model/secret-paths.js';
-import { partsOfCall, typeOfLeaf, type PartChange } from '../files/call-parts.js';
+import { partsOfCall, type PartChange } from '../files/call-parts.js';
+import { asYaml, publishLeaves } from './publish-leaves.js';
 
 /** The leaves that are secrets because of their keys, such as `password`. */
 const secretLeavesOf = oncePerObject(
@@ -85,9 +78,6 @@ function holdsCommand(key: string, value: Argument): boolean {
 function forArgument(hiding: HidingRules, key: string, value: Argument): HidingRules {
   return { ...hiding, isCommand: holdsCommand(key, value) };
 }
-
-/** A longer pair of values takes a line for each. */
-const maxPairLength = 90;
 
 /** The lines for one changed argument or keyword. Empty if the change is nothing that a line could show. */
 export function publishPart(
@@ -147,72 +137,6 @@ function isSameCode(...leaves: readonly (Argument | undefined)[]): boolean {
       : undefined,
   );
   return old !== undefined && old === current;
-}
-
-/** The lines for two leaves that differ. */
-function publishLeaves(
-  label: string,
-  leaves: Both<readonly Segment[]>,
-  hiding: HidingRules,
-): readonly ChangeLine[] {
-  const { shown, remarks } = openTemplates(mapBoth(leaves, asYaml), hiding);
-  const lines = layOutChangedLines(label, leaves, shown, hiding);
-  return lines.length === 0 ? [] : [...lines, ...remarks.map(remarkLine)];
-}
-
-/**
- * Lays out the changed lines of a leaf: beside its label if they are one or two, and else below it. `shown` are the
- * `leaves` in which each result of `lookup('template', …)` is replaced with the lines of that template. `hiddenRemark`
- * is empty, or says something like "db_password changed (not shown)".
- */
-function layOutChangedLines(
-  label: string,
-  leaves: Both<readonly Segment[]>,
-  shown: Both<readonly Segment[]>,
-  hiding: HidingRules,
-): readonly ChangeLine[] {
-  const { lines, hiddenRemark } = publishLines(shown, hiding, maxValueLength);
-  const types = mapBoth(leaves, typeOfLeaf);
-
-  // The cases go by the number of changed lines: none, one, two, and more.
-  const [first, second, third] = lines;
-  if (first === undefined) {
-    if (types.old !== types.new) return [line(' ', [label, `${types.old} → ${types.new}`])];
-    return nameOf(shown.old) === nameOf(shown.new)
-      ? []
-      : [line(' ', [label, 'its last newline changes'])];
-  }
-  if (hiddenRemark === '' && changesOnlyLineEnds(lines))
-    return [line(' ', [label, 'only spaces at the ends of lines change'])];
-  if (second === undefined)
-    return [line(first.sign === '~' ? ' ' : first.sign, [label, first.text, hiddenRemark])];
-  const isReplacement = third === undefined && first.sign === '-' && second.sign === '+';
-  if (isReplacement && first.text.length + second.text.length <= maxPairLength)
-    return [arrowLine(label, first.text.trim() || '""', second.text.trim() || '""')];
-  if (third === undefined && hiddenRemark === '')
-    return lines.map(({ sign, text }) => line(sign, [label, text]));
-  return [
-    line(' ', [label, hiddenRemark]),
-    ...lines.map(({ sign, text }) => ({ sign, text: `  ${text}` })),
-  ];
-}
-
-/** Whether only trailing spaces differ, which a reader could not see in the lines. */
-function changesOnlyLineEnds(lines: readonly ChangeLine[]): boolean {
-  // The old text is all lines but those with `+`, and the new text all but those with `-`.
-  const [old = '', current = ''] = ['+', '-'].map((signOfOtherSide) =>
-    lines.flatMap(({ sign, text }) => (sign === signOfOtherSide ? [] : `${text}\n`)).join(''),
-  );
-  const trim = (text: string): string => text.replaceAll(/(?<![ \t])[ \t]+\n/g, '\n');
-  return old !== current && trim(old) === trim(current);
-}
-
-/** Spells a boolean or null as YAML does. Jinja would write `True`, and nothing for null. */
-function asYaml(segments: readonly Segment[]): readonly Segment[] {
-  const value = typedValue(segments);
-  return typeof value === 'boolean' || value === null
-    ? [{ kind: 'text', text: String(value) }]
-    : segments;
 }
 
 /** The lines of a leaf that only the side `key` has. */

@@ -57,15 +57,19 @@ export async function chooseRepository(
   // The inventory is in no repository.
   if (!aroundInventory.ok) return project.ok && request.mayLackHistory ? project : aroundInventory;
   const ofInventory = aroundInventory.value.repository;
-  // There is no choice if the working directory is in no repository, or belongs to that of the inventory. `readForeign`
-  // gives a test for the paths that belong neither to a repository nor to its submodules.
-  if (!project.ok || !(await readForeign(system, ofInventory))(projectFolder))
-    return ok(ofInventory);
+  // There is no choice if the working directory is in no repository, or belongs to that of the inventory.
+  if (!project.ok || (await belongsTo(system, ofInventory, projectFolder))) return ok(ofInventory);
   // The first path has led to `ofInventory`. If any other lies outside it, only the project can hold them all.
   const holdsAll = paths
     .slice(1)
     .every((path) => isWithin(ofInventory.root, system.realPath(path)));
   return holdsAll ? await chooseBetween(machine, project.value, ofInventory, request) : project;
+}
+
+/** Whether a path lies in a repository or in one of its submodules, and not in a separate clone inside them. */
+async function belongsTo(system: System, repository: Repository, path: string): Promise<boolean> {
+  // `readForeign` gives a test for all other paths.
+  return !(await readForeign(system, repository))(path);
 }
 
 /**
@@ -81,7 +85,7 @@ async function chooseBetween(
 ): Promise<Result<Repository, GitFailure>> {
   const { system } = machine;
   const { operands } = request;
-  const isSubmodule = !(await readForeign(system, project))(ofInventory.root);
+  const isSubmodule = await belongsTo(system, project, ofInventory.root);
   // An operand of the form `REVISION:PATH` asks for the inventory's repository.
   const hasPath = operands.some((operand) => 'path' in operand && operand.path !== undefined);
   const isAboutProject =

@@ -10,13 +10,8 @@ import { isAbsolute, join, resolve } from 'node:path';
 import { describeEnvironment, type Environment } from '../../ansible/environments/environment.js';
 import { resolveSources } from '../../ansible/environments/source-format.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
-import type { System } from '../../base/platform/system.js';
-import { displayName, runFolder, type Viewpoint } from '../../base/source/display-name.js';
+import { runFolder, type Viewpoint } from '../../base/source/display-name.js';
 import { relativePath } from '../../base/source/relative-path.js';
-import {
-  affectedEnvironments,
-  type AffectingFile,
-} from '../../analysis/discover/affected-environments.js';
 import { narrowEnvironment, type Member } from '../../analysis/discover/member.js';
 import { mapBoth, sideKeys, type Both } from '../model/both.js';
 import {
@@ -33,7 +28,6 @@ import {
   borrowEnvironment,
   dropMissingSources,
   followFolders,
-  isAbsent,
   type Origins,
   mapSources,
 } from './side-environments.js';
@@ -47,25 +41,16 @@ import {
 import { chooseRepository, type Purpose } from './choose-repository.js';
 import { mainSourceOf, nameSide } from './side.js';
 import { movePath } from './move-path.js';
-import { firstOfEach } from '../../base/data/distinct.js';
 import { byText } from '../model/lists.js';
+import { addCauses, type PairCauses } from './pair-causes.js';
 
-export interface InventoryPair extends Origins {
+export interface InventoryPair extends Origins, PairCauses {
   /** The display name of the inventory. */
   readonly file: string;
   /** The inventory as the search has found it, on the new side if that has it. */
   readonly member: Member;
   /** The environment that each side would have, if its sources existed. */
   readonly expected: Both<Environment>;
-  /**
-   * The changed files that affect the inventory; undefined if there are none. Always empty when
-   * comparing folders, whose changed files are unknown.
-   */
-  readonly causes: readonly AffectingFile[] | undefined;
-  /** True if no changed file is known to affect it, and none would if its missing sources existed. */
-  readonly isUntouched?: boolean;
-  /** The absolute paths that Git shows as changed, without the files that are parts of other inventories only. */
-  readonly changed: readonly string[];
 }
 
 export interface PairOptions {
@@ -153,54 +138,6 @@ export async function pairInventories(
   const members = mapBoth(listed, (side) => side.members);
   const pairs = openPairs(snapshots.value, members, { old: system, new: system });
   return ok(addCauses(system, pairs, changed, play.playbooks));
-}
-
-/**
- * Gives each pair its `causes`, the changed files that affect it. An inventory is *absent* if neither side has its
- * sources. Such an inventory gets no causes, but keeps in `changed` the files that it would read.
- */
-function addCauses(
-  system: System,
-  pairs: readonly InventoryPair[],
-  changed: readonly string[],
-  playbooks: readonly string[],
-): readonly InventoryPair[] {
-  const [first] = pairs;
-  if (first === undefined) return [];
-  // All pairs have the same files on their new side, so any of them serves.
-  const findAffected = (environments: readonly Environment[]): AffectingFiles =>
-    affectedEnvironments(
-      first.new.analysis.files,
-      environments,
-      environments.length === 0 ? [] : changed,
-      { playbooks, machine: system },
-    );
-  const filesByEnvironment = findAffected(pairs.flatMap(listEnvironments));
-  // The files that would affect each absent inventory, if it had its sources.
-  const filesOfAbsent = findAffected(pairs.filter(isAbsent).map(({ expected }) => expected.new));
-  const isPartOfInventory = ({ role }: AffectingFile): boolean =>
-    ['inventory', 'include', 'hosts', 'state', 'variables'].includes(role);
-  // A file that is part of some inventory matters only to the inventories that it affects.
-  const inventoryFiles = new Set(
-    [...filesByEnvironment.values()]
-      .flat()
-      .filter(isPartOfInventory)
-      .map(({ file }) => file),
-  );
-  return pairs.map((pair) => {
-    const causes = listCausesOfPair(pair, filesByEnvironment);
-    const causingFiles = new Set(
-      (causes ?? filesOfAbsent.get(pair.expected.new))?.map(({ file }) => file),
-    );
-    const mayMatter = (file: string): boolean =>
-      causingFiles.has(file) || !inventoryFiles.has(file);
-    return {
-      ...pair,
-      causes,
-      isUntouched: causingFiles.size === 0,
-      changed: changed.filter((path) => mayMatter(displayName(system, path))),
-    };
-  });
 }
 
 /** Pairs the inventories below two folders. Git is not involved. */
@@ -298,24 +235,4 @@ function moveEnvironment(environment: Environment, from: string, to: string): En
     config: config && moved(config),
     borrower: borrower && moved(borrower),
   };
-}
-
-/** The environments of both sides, or only one if they are equal. */
-function listEnvironments(pair: Origins): readonly Environment[] {
-  const [old, current] = [pair.old.environment, pair.new.environment];
-  const areEqual = JSON.stringify(old) === JSON.stringify(current);
-  return [current, areEqual ? undefined : old].filter((environment) => environment !== undefined);
-}
-
-type AffectingFiles = ReadonlyMap<Environment, readonly AffectingFile[]>;
-
-/** The changed files that affect either side of a pair, sorted by name. Undefined if there are none. */
-function listCausesOfPair(
-  pair: Origins,
-  filesByEnvironment: AffectingFiles,
-): readonly AffectingFile[] | undefined {
-  const environments = listEnvironments(pair);
-  const causes = environments.flatMap((environment) => filesByEnvironment.get(environment) ?? []);
-  const distinct = firstOfEach(causes, ({ file }) => file);
-  return distinct.length === 0 ? undefined : distinct.toSorted(byText(({ file }) => file));
 }

@@ -62,12 +62,13 @@ export function listUndefinedNames(
     const meant = findMeant(name);
     // A known name with one more word, such as `db_host_name` for `db_host`, is no sign of a slip if the name was
     // defined before, or may be in a vault.
-    const isSlip =
-      meant !== undefined && (meant.difference !== 'last word' || !(isLost || mayBeInVault));
+    const mayBeDeliberate = meant?.difference === 'last word' && (isLost || mayBeInVault);
+    const isSlip = meant !== undefined && !mayBeDeliberate;
     // `isGiven` is true for the names that Ansible may provide, which include every `ansible_*`.
     if (!isSlip && isGiven(name) && !isOfProjectFamily(scope, name)) return [];
     // An unseen source `isLikely` if something suggests that it sets this very name.
     if (!isSlip && !isLost && unseenSources.some(({ isLikely }) => isLikely)) return [];
+    // The `false` says that the warning is not limited to some hosts.
     return {
       ...toNameWarning(name, read, unseenSources, false),
       suggestion: isSlip ? meant.name : undefined,

@@ -58,24 +58,24 @@ export const listUnloadableFiles = oncePerObject(
  */
 export function isLoadedByPlay(project: Project, path: string): boolean {
   const isThisFile = (other: string): boolean => project.files.realPath(other) === path;
-  const isMeant = (isTemplated: boolean): boolean =>
+  const countsForName = (isTemplated: boolean): boolean =>
     !isTemplated || (liesWhereLoaded(project, path) && !mayBeNeverLoaded(project, path));
-  // Ansible loads an import with its playbook. It loads an include only when the task runs, so an include counts only
-  // if a play comes to it and stops on its failure.
+  // Ansible loads an import with its playbook, so it is enough that a play certainly has the task (`isLoaded`). It
+  // loads an include only when the task runs, so an include counts only if a play comes to it and stops on its failure.
   const loads = (task: Task): boolean =>
     importsTasks(task) ? hasStep(project, task.node, isLoaded) : failsPlay(project, task.node);
   // The three cases are variables files, the parts of roles, and included tasks. A scope is one use of a role, or the
   // tasks of a play outside its roles.
   return (
     listNamedFiles(project).some(
-      ({ paths, isTemplated }) => paths.some(isThisFile) && isMeant(isTemplated),
+      ({ paths, isTemplated }) => paths.some(isThisFile) && countsForName(isTemplated),
     ) ||
     listDistinctScopes(project).some(
       // A guessed role was found outside Ansible's search path, so a run may not load it.
       (scope) => !isGuessed(scope) && listRoleFiles(project, scope).some(isThisFile),
     ) ||
     (indexIncludes(project).get(path) ?? []).some(
-      ({ task, isTemplated }) => isMeant(isTemplated) && loads(task),
+      ({ task, isTemplated }) => countsForName(isTemplated) && loads(task),
     )
   );
 }
@@ -167,7 +167,10 @@ function isInSkeleton({ root, files }: Project, path: string): boolean {
     );
 }
 
-/** Whether a `src` or a lookup names the file, by an end of its path that has at least one folder. */
+/**
+ * Whether a `src` or a lookup names the file, by an end of its path that has at least one folder. For
+ * `roles/web/vars/db.yml`, that is `vars/db.yml`, `web/vars/db.yml` and so on.
+ */
 function isCopied(project: Project, path: string): boolean {
   const names = listCopiedNames(project);
   return pathAndParents(dirname(dirname(path))).some((folder) =>

@@ -73,6 +73,7 @@ export function findUndefinedVariables(
         certainHosts.some((host) => lacking.has(host)) && findFirstRead(project, scope, value.name),
     );
   };
+  // `findWinner` gives the definition that a host gets from the inventory, if it has any.
   const toLack = (need: Need): readonly Lack[] => {
     const hostsWithValue = need.value.listHosts();
     const hosts = hostsWithValue.filter((host) => findWinner(host, need.name) === undefined);
@@ -98,6 +99,7 @@ export function findUndefinedVariables(
       const sign = findSign(lack, setters.get('other environment') ?? []);
       if (sign === undefined) continue;
       const source = findSource(lack);
+      // Either kind of unread setter is named in the message, but only an unread source lowers the warning to a hint.
       const unreadSetter =
         source ?? (lack.hosts.some(mayBeHidden) ? 'a file that was not read' : undefined);
       return { diagnostic: hintIf(source !== undefined, report(lack, lacks, sign, unreadSetter)) };

@@ -64,6 +64,7 @@ interface CutText {
 function findCutText({ source, valueEnd }: Item): CutText | undefined {
   if (source.text[valueEnd] !== '#') return undefined;
   const lineEnd = endOfLine(source.text, valueEnd);
+  // `next` is the word after the tail. The end of the line counts like an ordinary comment.
   const [tail = '', next = '#'] = source.text.slice(valueEnd, lineEnd).trim().split(/\s+/, 2);
   const rest = /^\w+=/.test(next) ? 'variables' : 'prose';
   return { tail, rest: next.startsWith('#') ? 'nothing' : rest, lineEnd };
@@ -130,6 +131,7 @@ function findLostBackslash(value: string): Loss | undefined {
   const isPath = windowsPath.test(value);
   if (!isPath && !value.match(quotedOrEscaped)?.some((piece) => needlessEscape.test(piece)))
     return undefined;
+  // In `dir=C:\temp\ port=1`, the `path` is `C:\temp\`, and `port=1` is `swallowed`.
   const [path = '', swallowed] = isPath ? value.split(swallowedVariable, 2) : [value];
   // In a path, only the backslash before a space or a parenthesis is meant as an escape.
   const meant = isPath ? path.replace(/\\(?=[ ()])|["']/g, '') : readKeepingBackslashes(value);
@@ -157,7 +159,8 @@ function findLostQuotes(value: string): Loss | undefined {
   const hasString = /[[{(,:=~]["']/.test(value);
   if (!isInBrackets || !hasString) return undefined;
   // Nothing is reported if a quote survives the splitting, or if the value cannot be split.
-  if (/["']/.test(shellWords(value)?.[0] ?? '"')) return undefined;
+  const word = shellWords(value)?.[0];
+  if (word === undefined || /["']/.test(word)) return undefined;
   return {
     problem: `loses the quotes inside it${value.startsWith('{{') ? '' : ', which changes its type'}`,
     remedy: 'put the whole value in quotes of the other kind',

@@ -104,7 +104,10 @@ export function compareRow(sides: Both<PlaySide>, search: ReachSearch, row: Row)
   );
 }
 
-/** Adds the variables in which two maps at the same index differ, as set by `owner`. Returns their causes. */
+/**
+ * Adds the variables in which two maps at the same index differ, as set by `owner`. Returns their causes, which are a
+ * set of bits.
+ */
 function addChangedVariables(
   { spread, inPlays }: ReachSearch,
   owner: Step,
@@ -132,8 +135,9 @@ function comparePlay(
   { edits: { origins, plays }, spread }: ReachSearch,
   { old, new: current }: Both<Step>,
 ): boolean {
-  const addWord = (word: string, name: string): void => {
-    spread.addWord(word, origins.add({ kind: 'task', name }));
+  // `origins.add` registers a cause and returns it. Two words with the same `causeName` share one cause.
+  const addWord = (word: string, causeName: string): void => {
+    spread.addWord(word, origins.add({ kind: 'task', name: causeName }));
   };
   const joinsOrLeaves = (host: string): boolean =>
     old.run.listHosts().has(host) !== current.run.listHosts().has(host) ||

@@ -70,12 +70,12 @@ export function* pairPlaybooks(
   const isReached = createPlayTest(catalogs.new.plays.project, edits);
   const runsByPlay = new Map<Play, PlayRun[]>();
   for (const pair of pairPlanned(sides, catalogs)) {
-    const isUnaffected =
-      skipsUnaffected &&
-      pair.old.length === pair.new.length &&
-      !pair.new.some(isReached) &&
-      !pair.old.some((planned) => edits.plays.has(planned.play) || hasEditedHost(planned, edits));
-    if (isUnaffected) continue;
+    const isCompared =
+      !skipsUnaffected ||
+      pair.old.length !== pair.new.length ||
+      pair.new.some(isReached) ||
+      pair.old.some((planned) => edits.plays.has(planned.play) || hasEditedHost(planned, edits));
+    if (!isCompared) continue;
     const runs = mapBoth(pair, (plays) =>
       plays.map((planned) => planned.run()).filter(({ steps }) => steps.length > 0),
     );
@@ -139,14 +139,16 @@ function* pairForMadeUpHosts(
   for (const pair of pairs) {
     const plays = listPresent(pair);
     const hasHosts = plays.some((play) => runsByPlay.has(play));
-    if (hasHosts || !(isEveryPlayReached || plays.some((play) => edits.plays.has(play)))) continue;
+    const isReached = isEveryPlayReached || plays.some((play) => edits.plays.has(play));
+    if (hasHosts || !isReached) continue;
     const latest = latestOf(pair);
     const groups = listGroupsOfPlay(openWithLocalhost(sides[pair.new ? 'new' : 'old']), latest);
     yield toPair(pair, groups, patternOf(latest));
   }
   // Second, the plays for hosts that `add_host` creates. If the hosts of the inventory are made up too, they already
   // stand for the created ones.
-  for (const pair of areHostsKnown(sides.new) ? pairs : []) {
+  if (!areHostsKnown(sides.new)) return;
+  for (const pair of pairs) {
     const runs = mapBoth(pair, (play) => (play && runsByPlay.get(play)) ?? []);
     const bothRuns = concatBoth(runs);
     if (!bothRuns.some(({ play }) => edits.plays.has(play))) continue;
@@ -215,7 +217,11 @@ function hasEditedHost(planned: PlannedPlay, { hosts }: Edits): boolean {
 function createPlayTest(project: Project, edits: Edits): (planned: PlannedPlay) => boolean {
   // `spread` has the *words* that the change may affect: variables, groups, and `playHosts` for the hosts of a play.
   const { spread, origins, changedVariables } = edits;
-  /** Whether a host may see a change of another host in one of these words, as through `hostvars`. */
+  /**
+   * Whether a host may see a change of another host in one of these words, as through `hostvars`. The *causes* of a
+   * word are the changes that reach it, as a set of bits. `fromOthers()` has the bits that mean "read from another
+   * host".
+   */
   const isSeenByOtherHosts = (words: Words): boolean =>
     (spread.causesOf(words) & origins.fromOthers()) !== 0n;
   const namesSeenByOtherHosts = [...spread.variables].filter((name) => isSeenByOtherHosts([name]));
