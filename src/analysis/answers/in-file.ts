@@ -176,14 +176,11 @@ function addInventoryPlaces(
       places,
       project.plays,
       readerLister(source, variable),
-      mayJoin ? undefined : receivers,
+      mayJoin ? places.shown.hosts : receivers,
     );
 }
 
-/**
- * For a file that plays use. It tries three things, and ends at the first that gives a place: the steps that read the
- * variable, the starts of the roles or plays that use the file, and the hosts with only their inventory.
- */
+/** For a file that plays use. It tries three things, and ends at the first that gives a place. */
 function addPlayPlaces(
   places: Collected,
   source: Source,
@@ -195,13 +192,15 @@ function addPlayPlaces(
   const use = findUse(project, source.path);
   const users = listPlaysAt(use, source, offset);
   const definitionKind = variable?.definition?.kind;
+  // 1. The steps that read the variable. What a task has set stays with the host, so any play may read it.
   const outlivesPlay = /^(?:set_fact|register|add_host|include_vars)$/.test(definitionKind ?? '');
   if (variable)
     addSteps(places, outlivesPlay ? project.plays : users, readerLister(source, variable));
   if (hostsByStep.size > 0) return;
+
+  // 2. The starts of the roles or plays. What a task sets or loads is there only after it, so the end of the play then
+  // counts too. In the `vars/` of a role, any file but `main` is taken to be loaded by a task.
   const listStarts = startLister(use);
-  // What a task sets or loads is there only after it, so the end of the play counts too. In the `vars/` of a role, any
-  // file but `main` is taken to be loaded by a task.
   const file = classifyPath(project, source.path);
   const isSetByTask =
     outlivesPlay ||
@@ -210,9 +209,11 @@ function addPlayPlaces(
     ...listStarts(run, host),
     ...(isSetByTask ? [endOf(run)] : []),
   ]);
-  // A definition, a playbook and a file in `group_vars` or `host_vars` get no fallback.
-  if (places.hostsByStep.size > 0 || definitionKind !== undefined) return;
-  if (use?.kind === 'playbook' || findVarsParent(project, source.path) !== undefined) return;
+  if (places.hostsByStep.size > 0) return;
+
+  // 3. The hosts with only their inventory, except for a definition, a playbook, `group_vars` and `host_vars`.
+  if (definitionKind !== undefined || use?.kind === 'playbook') return;
+  if (findVarsParent(project, source.path) !== undefined) return;
   // No play gets to the file, perhaps because the settings that find its role are not in the project. The hosts of the
   // plays that use it count, or all hosts if there are none.
   const mayUseFile = ({ host }: ResolvedHost): boolean =>

@@ -139,7 +139,7 @@ function listInCode(
 function classify(project: Project, span: Span): GroupUseKind {
   const fileKind = findKind(span.source);
   if (fileKind === 'other' && isTemplateFile(project, span.source.path)) return 'template';
-  // The keys and indexes that lead from the top of the file to the place.
+  // The keys and indexes that lead from the top of the file to the place, such as `[0, 'hosts']` or `[2, 'when', 1]`.
   const keys = listStepsTo(project, span).map(({ key }) => key);
   // The settings of an inventory plugin, and the key `ansible` of a typed inventory, build groups from expressions.
   if (fileKind === 'dynamic' || (fileKind === 'typed' && keys[0] === 'ansible'))
@@ -162,8 +162,11 @@ const byCertainty: readonly GroupUse['how'][] = ['name', 'wildcard', 'variable',
 /** Keeps the most certain use of each kind in a line. A file that links give several names counts once. */
 function distinct({ files: { system } }: Project, uses: readonly GroupUse[]): readonly GroupUse[] {
   const byLine = groupedBy(uses, ({ kind, name, span: { source, start } }) => {
+    // A link in `group_vars` is an exception, since its own name is what names the group.
     const file = kind === 'vars_file' ? source.path : system.realPath(source.path);
-    return [kind, kind === 'variable' ? '' : name, positionAt(source, start).line, file].join(' ');
+    // `name` keeps apart two parents or children in one line. For the kind `variable` it is no group, and is ignored.
+    const otherGroup = kind === 'variable' ? '' : name;
+    return [kind, otherGroup, positionAt(source, start).line, file].join(' ');
   });
   return [...byLine.values()].flatMap((alike) =>
     alike.toSorted((a, b) => byCertainty.indexOf(a.how) - byCertainty.indexOf(b.how)).slice(0, 1),

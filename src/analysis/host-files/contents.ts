@@ -125,8 +125,8 @@ function toContent(
     const reason = result.isSafeToShow ? result.message : problemsByKind.unsupported;
     return notRendered(span ? `${lineOf(span)}: ${reason}` : reason, inputs);
   }
-  // Rendering stops at the first undefined name. A second attempt, in which such names are holes, lists all of them in
-  // `excused`.
+  // Rendering stops at the first undefined name, so `{{ user }}:{{ port }}` fails for `user` alone. A second attempt
+  // takes such names for holes. It gives `⟦user⟧:⟦port⟧`, and lists both names in `excused`.
   const lacksName = result.kind === 'undefined' || result.missingName !== undefined;
   const secondAttempt = lacksName ? engine.leniently(() => engine.observe(render)) : undefined;
   const failure = {
@@ -134,14 +134,16 @@ function toContent(
     message: describeFailure(renderer, result),
     span,
     inputs,
+    // A name that no code spells out may be computed from a secret, and is left out.
     missingNames: [...(secondAttempt?.excused ?? [])].filter((name) =>
       isSpelledOut(engine, name, text + failingText),
     ),
     isLimited: result.kind === 'limit',
   } as const;
-  // If the second attempt succeeds, the undefined names are the only problem, and its text is kept with the failure.
-  if (result.kind !== 'undefined' || secondAttempt === undefined || 'kind' in secondAttempt.result)
-    return failure;
+  if (result.kind !== 'undefined' || secondAttempt === undefined) return failure;
+  // The second attempt has failed too, so the template has another problem.
+  if ('kind' in secondAttempt.result) return failure;
+  // The undefined names are the only problem, so the text with its holes is kept with the failure.
   return {
     ...failure,
     withHoles: {
@@ -161,6 +163,7 @@ export function traceWords({ scopes }: Renderer, scope: TemplateScope, text: str
     scope.variables.get(word),
   );
   const inputs = words.map((word) => scopes.traceName(scope, word));
+  // `decisive` makes an input of a text, so that `diff` notices when it changes.
   return [decisive('the template', text), inputs];
 }
 

@@ -86,6 +86,8 @@ function guardCoversPart(node: JinjaNode, part: JinjaNode, guard: Guard): boolea
   // In `db.port` and `db[key]`, the guard covers `db`, but not `key`.
   if ('object' in node) return part === node.object;
   if (guard.kind !== 'optional' || guard.by !== 'select') return false;
+  // In `([a] + [b] + c) | select('defined')`, the guard goes down through each `+` (a `binary`), into the lists, and
+  // to their items `a` and `b`. It does not cover `c`, which `+` needs as a whole.
   return isLiteralCollection(node) || isLiteralCollection(part) || part.type === 'binary';
 }
 
@@ -109,12 +111,13 @@ function visitAccess(access: Access, node: JinjaNode, scope: ReadScope, guard: G
   const isJinjaFunction = jinjaFunctions.has(root) && steps[0]?.node.type === 'name';
   if (!isJinjaFunction && !holds(scope.bound, root)) {
     const guards = listPaths(access).map((path, index) => {
-      // The guard of the spelling wins, as in `db.get('port')`. Next is one that makes the value itself optional, as `|
-      // default` does, and then a condition around the place.
+      // The spelling of the step guards it, as in `db.get('port')`.
       const allowedBy = steps[index]?.allowedBy;
       if (allowedBy !== undefined) return optionalBy(allowedBy);
-      const isGuardedDirectly = guard.kind === 'optional' && guard.by !== 'fallback';
-      return !isGuardedDirectly && holds(scope.tested, path) ? optionalBy('condition') : guard;
+      // The value itself is made optional, as in `db.port | default(80)`. A mere fallback does not count here.
+      if (guard.kind === 'optional' && guard.by !== 'fallback') return guard;
+      // A condition around the place may have tested the path, as in `db.port if db.port is defined`.
+      return holds(scope.tested, path) ? optionalBy('condition') : guard;
     });
     scope.report(access, guards, node, scope);
   }

@@ -65,8 +65,9 @@ export const definitionsInMeta = oncePerObject((root: Node): Definitions =>
 /** For an inventory in YAML or JSON, typed or not. */
 export const definitionsInInventory = oncePerObject((root: Node): Definitions =>
   collect((add) => {
-    // A service of a typed inventory may have `roles: [{role: nginx, vars: {…}}]`. This maps each such `vars` entry to
-    // the name of its role. The walk gets to `roles` before the `vars` in it.
+    // A service of a typed inventory may have `roles: [{role: nginx, vars: {port: 80}}]`. The walk visits each node
+    // with the `entry` whose value it is, outermost first. At `roles`, it notes in this map that the entry `vars`
+    // belongs to `nginx`. At that `vars`, it then adds `port` with this owner.
     const roleOf = new Map<Entry | undefined, string | undefined>();
     walkNodes(root, (node, entry) => {
       for (const item of entry?.key === 'roles' ? mapsOf(node) : [])

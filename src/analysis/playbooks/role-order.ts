@@ -154,12 +154,14 @@ function handingDown(
   play: Play,
   chain: readonly RoleUse[],
 ): (read: ReadSources) => readonly VarsSource[] {
+  // The chain above is `[site, parent, caller, app]`. Its last call is `app`, and the role before that is the caller.
   const callerIndex = chain.findLastIndex(isCall) - 1;
   const [parent, caller] = [chain[callerIndex - 1], chain[callerIndex]];
   // If no role of the chain calls the next one from a task, all versions hand down everything.
   if (caller === undefined) return (read) => chain.slice(0, -1).flatMap(read);
   const dependents = isCall(caller) ? [] : listDependents(project, play, caller);
   // The other roles that depend on `caller` are split into those that are loaded before `parent`, and those after it.
+  // `describeEntry` is equal for entries that name one role with the same parameters and keywords.
   const parentIndex = parent ? dependents.map(describeEntry).indexOf(describeEntry(parent)) : -1;
   const [earlier, later] =
     parentIndex < 0
@@ -171,6 +173,7 @@ function handingDown(
     ...onlyMayInOldest(earlier.flatMap(read)),
     ...(parent ? read(parent) : []),
     ...onlyMayInOldest(later.flatMap(read)),
+    // `caller`, and any roles between it and the last one.
     ...chain.slice(callerIndex, -1).flatMap(read),
   ];
 }
@@ -350,6 +353,7 @@ export function maySkipInOldest(sources: readonly VarsSource[]): readonly VarsSo
 
 /**
  * Drops each source that is applied again later. A later occurrence with a condition does not replace a certain one.
+ * With `?` for a condition, `a? a b a? a?` becomes `a b a?`.
  */
 export function dropRepeats(sources: readonly VarsSource[]): readonly VarsSource[] {
   return dropRepeatsOf(sources, ({ from }) => from);
@@ -366,9 +370,11 @@ export function dropRepeatsOf<T extends Pick<VarsSource, 'condition'>>(
   const kept: T[] = [];
   for (const source of sources.toReversed()) {
     const origin = originOf(source);
-    const laterAlike = source.condition === undefined ? certainlyLater : possiblyLater;
-    if (!certainlyLater.has(origin) && !laterAlike.has(origin)) kept.push(source);
-    laterAlike.add(origin);
+    if (certainlyLater.has(origin)) continue;
+    if (source.condition === undefined) certainlyLater.add(origin);
+    else if (possiblyLater.has(origin)) continue;
+    else possiblyLater.add(origin);
+    kept.push(source);
   }
   return kept.reverse();
 }

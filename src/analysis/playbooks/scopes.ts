@@ -120,7 +120,12 @@ export function contentsOf(project: Project, play: Play): PlayContents {
 /**
  * A play can reach one use of a role through several chains of roles. The use gets a scope for each chain that hands
  * down other parameters, and for each that hands down other `defaults/` and `vars/`. These two differences are counted
- * separately, each up to this limit.
+ * separately, each up to this limit. If `app` depends on `common`, that one use is reached three times here:
+ *
+ *     roles:
+ *       - app                      # `new`: the first chain
+ *       - app                      # `known`: it hands down the same, and adds no scope for `common`
+ *       - {role: app, port: 81}    # `new`: it hands down a parameter
  */
 const maxChains = 8;
 
@@ -282,6 +287,7 @@ function followLinks(place: SearchStart, search: RoleSearch, starts: Starts): Li
   const { project, role } = place;
   const { files } = project;
   const gaps = new Set<Gap>();
+  // A file is read once for each list of `collections`, since that list decides which roles its names mean.
   const callsByFile = new Map<string, readonly RoleCall[]>();
   const taskFiles = new Set<string>();
   const firstPaths = new Map<string, string>();
@@ -297,6 +303,7 @@ function followLinks(place: SearchStart, search: RoleSearch, starts: Starts): Li
       list.flatMap((task) => {
         const isStatic = task.action.startsWith('import_');
         if (onlyImports ? !isStatic : !isInclude(task)) return [];
+        // The task names a role, and not a file of tasks.
         if (!includesTasks(task))
           return withoutGaps(readRoleTask(files, task, outer)).map((use) => ({ use, isStatic }));
         // Ansible evaluates the name of an import when it loads the play, which `search.resolve` imitates.
@@ -314,6 +321,7 @@ function followLinks(place: SearchStart, search: RoleSearch, starts: Starts): Li
     const path = memo(firstPaths, key, () => written);
     const gap = checkNesting(project, enclosing, path, isStatic);
     if (gap !== undefined) gaps.add(gap);
+    // A file may include itself, which is no mistake but adds nothing.
     if (gap !== undefined || enclosing.has(path)) return [];
     taskFiles.add(path);
     const calls = memo(callsByFile, [path, ...inner.collections].join('\n'), () => {

@@ -96,6 +96,7 @@ export function createSharing(isShared = true): Sharing {
   };
   const runCase = <T>(compute: ByHost<T>, host: string): Case<T> => {
     // Without sharing, each case starts with the question for the name of the host, which no other host answers alike.
+    // `String` is that question, since it returns the name that it gets.
     const questions = isShared ? [] : [{ question: String, answer: host }];
     return { asked: questions, result: runRecording(questions, compute, host) };
   };
@@ -104,15 +105,15 @@ export function createSharing(isShared = true): Sharing {
     const kept: Kept<T> = { first: undefined, results: undefined };
     const compute = keyOf ? withEqualResults(plain, keyOf) : plain;
     keptOfAllComputations.push(kept);
-    // If the first case has asked no question, its result holds for all hosts. Otherwise each host has an entry in
-    // `results`.
     const resultOf = (host: string): T => {
-      if (kept.first?.asked.length !== 0 && kept.results?.has(host) !== true)
+      if (!isSameForAll(kept) && kept.results?.has(host) !== true)
         runShallow(() => {
           const result = apart(() => findOrAddCase(kept, host, () => runCase(compute, host)));
-          if (kept.first?.asked.length !== 0) (kept.results ??= new Map()).set(host, result);
+          // The very first case may just have shown that no host needs an entry of its own.
+          if (!isSameForAll(kept)) (kept.results ??= new Map()).set(host, result);
         });
-      if (kept.first?.asked.length === 0) return kept.first.result;
+      if (isSameForAll(kept)) return kept.first.result;
+      // The host has an entry by now, so undefined can only be its result.
       const answer = kept.results?.get(host) as T;
       // The result depends on the host, so the calling computation records this call as one of its own questions.
       openQuestions?.push({ question: resultOf, answer });
@@ -145,6 +146,11 @@ export function createSharing(isShared = true): Sharing {
   };
 }
 
+/** Whether the computation has run and has asked no question, so that its first result holds for all hosts. */
+function isSameForAll<T>(kept: Kept<T>): kept is Kept<T> & { first: Case<T> } {
+  return kept.first?.asked.length === 0;
+}
+
 /** Wraps a computation so that results with the same key become one object. */
 function withEqualResults<T>(compute: ByHost<T>, keyOf: (result: T) => string): ByHost<T> {
   let byKey: Map<string, T> | undefined;
@@ -172,6 +178,9 @@ function classify<T>(
 /**
  * The result of the case whose answers the host gives too. The search follows the questions of a case, and at the first
  * other answer goes on in the fork for that answer. If there is no such fork, `compute` adds it.
+ *
+ * In the tree shown at `Case`, a large RedHat host answers question 0 like the first case, and question 1 differently.
+ * So it goes on in `forks[1]` under `RedHat`, from question 2.
  */
 function findOrAddCase<T>(kept: Kept<T>, host: string, compute: () => Case<T>): T {
   const isAnsweredAlike = ({ question, answer }: Asked): boolean => question(host) === answer;

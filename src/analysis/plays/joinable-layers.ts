@@ -36,7 +36,11 @@ interface InventoryGroups {
 
 /**
  * `folder` is that of the playbook, whose `group_vars` count too. Undefined if no group that the host may join can
- * change a value.
+ * change a value. For a host of `web`, after `group_by: {key: "os_{{ family }}", parents: linux}`:
+ *
+ * 1. `newGroups` are the groups that it may join, such as `os_debian` and `linux`, if they have files in `group_vars`.
+ * 2. `layers` are those that it has if it joins them all, with `linux` as the parent of `os_debian`.
+ * 3. It has the layers of `all` and `web` anyway. Each of the others is mapped to the join that may bring it.
  */
 export function viewJoinable(
   inventory: InventoryGroups,
@@ -48,7 +52,7 @@ export function viewJoinable(
   // `fits` says whether the templated name in a join may give a group.
   const { fits } = inventory.matcher();
   const certainGroups = new Set(['all', ...inventory.listGroups(host), ...joined.groups]);
-  // The first join that names each group, as its own group or as a parent.
+  // The first join that names each group, as its own group or as a parent. A map keeps the last, hence the reversal.
   const joinsByGroup = new Map(
     possible
       .toReversed()
@@ -88,6 +92,7 @@ export function viewJoinable(
   // A link makes one group the parent of another.
   const links = [...joined.links, ...toJoined([...possible, ...guessedJoins], []).links];
   const layers = listLayers({ groups: [...joined.groups, ...newGroups], links });
+  // The host has the layers of these groups anyway, but their place in the order is uncertain.
   const deepenedWithChildren = reachableFrom<string | undefined>(
     deepened.keys(),
     (group = '') => inventory.read().groups.get(group)?.children,

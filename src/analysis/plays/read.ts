@@ -61,7 +61,9 @@ export function read(viewpoint: Viewpoint, name: string): Value {
 
 /** The layers that may give a variable its value, lowest first. Files that were not read are left out. */
 export function listPossibleLayers({ step, host }: Viewpoint, name: string): readonly PlayLayer[] {
+  // The run records what it has read, to notice later if a task further down may have changed it (`decide-now.ts`).
   step.run.namesRead.add(name);
+  // With `options`, a rank gives all its layers that may win.
   const layers = allRanks
     .flatMap((rank) => rank({ step, host, names: [name], wants: 'options' }))
     .filter(({ isUnread }) => isUnread !== true);
@@ -131,8 +133,8 @@ export interface ScopeLayers extends PlayLayers {
 }
 
 /**
- * The layers that the play adds at a step. Steps and hosts with the same layers get the same object. A step that
- * `isLoading` is evaluated while Ansible loads the play, when it has no host.
+ * The layers that the play adds at a step, also those whose values are replaced. Steps and hosts with the same layers
+ * get the same object. A step that `isLoading` is evaluated while Ansible loads the play, when it has no host.
  */
 export function listLayers(step: Step, host: string, names: Names): ScopeLayers {
   const list = (asked: string): ScopeLayers =>
@@ -176,6 +178,7 @@ export function toScopeLayers(
   above: readonly PlayLayer[],
 ): ScopeLayers {
   const isCertain = ({ condition }: PlayLayer): boolean => condition === undefined;
+  // `numberOf` gives each layer a number of its own. `keep` caches the result under this function and the key.
   const key = `${below.map(sharing.numberOf).join()} ${above.map(sharing.numberOf).join()}`;
   return keep(toScopeLayers, key, () => ({
     below: below.filter(isCertain),

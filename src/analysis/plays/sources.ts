@@ -134,6 +134,15 @@ export function openSources(
     if (content.inputs.length > 0) used.add(system.realPath(path));
     return content;
   };
+  const findFile = (candidates: readonly (string | undefined)[]): string | undefined =>
+    candidates.find((path) => path !== undefined && system.kindOf(path) === 'file');
+  // An `{% include %}` cannot leave its folders: `..` is refused, and a leading `/` is ignored.
+  const locateInclude = (written: string): string | undefined => {
+    if (written.split('/').includes('..')) return undefined;
+    const name = written.replace(/^\/+/, '');
+    const besideTemplate = templateFolders.map((folder) => join(folder, name));
+    return findFile([search.locate('templates', name), ...besideTemplate]);
+  };
   return {
     used,
     mayRead,
@@ -143,19 +152,11 @@ export function openSources(
     },
     // Gives the text of a file. `use` is `include`, or the name of the lookup: `file` or `template`.
     load(use, name) {
-      // An `{% include %}` cannot leave its folders, and reports a missing file itself.
       const isInclude = use === 'include';
-      if (isInclude && name.split('/').includes('..')) return undefined;
-      const searchedName = isInclude ? name.replace(/^\/+/, '') : name;
-      const besideTemplate = isInclude
-        ? templateFolders.map((folder) => join(folder, searchedName))
-        : [];
-      const path = [
-        search.locate(use === 'file' ? 'files' : 'templates', searchedName) ?? [],
-        besideTemplate,
-      ]
-        .flat()
-        .find((candidate) => system.kindOf(candidate) === 'file');
+      const path = isInclude
+        ? locateInclude(name)
+        : findFile([search.locate(use === 'file' ? 'files' : 'templates', name)]);
+      // An `{% include %}` reports a missing file itself.
       if (path === undefined && isInclude) return undefined;
       if (path === undefined || !mayRead(path)) {
         // An input without a name or text says that the lookup has named this one file, and so reads no other.

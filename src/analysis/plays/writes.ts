@@ -42,6 +42,7 @@ export function shareEffects<Change extends object>(
   compute: Effects<Change>,
 ): Effects<Change> {
   const { share, numberOf } = step.run.interpreter.sharing;
+  // The second function gives a key, so that hosts with equal effects get the same list. `joinEffects` counts those.
   return share(
     (host) => (mayReach(step, host) ? compute(host) : []),
     (effects) =>
@@ -130,8 +131,8 @@ export function runOnce<Change>(step: Step, effects: Effects<Change>): Effects<C
   const firstHosts = once(() => findFirstHosts(step));
   const listChanges = joinEffects(step, effects, () => firstHosts().hosts);
   return share((host) => {
-    // The doubts whether any host runs the task. If no host certainly gets there, some host does whenever this one
-    // does.
+    // The doubts whether any host runs the task. There are none if some host certainly gets there. Otherwise the task
+    // runs at least if this host gets there, so its doubts serve. They are undefined if it cannot get there.
     const ifRun = firstHosts().isCertain ? noDoubts : findEntryDoubts(step, host);
     return listChanges().map(({ change, isAgreed }) => ({
       change,
@@ -164,7 +165,12 @@ export function findFirstHosts(step: Step): { hosts: readonly string[]; isCertai
 
 /**
  * Returns a function that lists the changes of several hosts. A change `isAgreed` if each of them certainly makes it
- * once it has got to the step.
+ * once it has got to the step:
+ *
+ *     web1 and web2:  [tls: true, port: 80]    # one list, since hosts with equal effects share it
+ *     db1:            [tls: true, port: 81]
+ *
+ * `tls: true` is certain in both lists, and so is agreed. Each `port` is certain in only one, and is not.
  */
 function joinEffects<Change>(
   step: Step,
@@ -181,7 +187,8 @@ function joinEffects<Change>(
       for (const { change, doubts } of list) {
         const listsOfChange = memo(certainIn, change, () => new Set());
         if (doubts.every(isOfEntry)) listsOfChange.add(list);
-        // If all hosts make the same changes, a repeated change moves to the end, since the last one wins.
+        // If all hosts make the same changes, their order counts: after a loop that sets 80, 81 and 80, the 80 must be
+        // last. Deleting a key and setting it again moves it to the end of the map.
         if (effectLists.size === 1) {
           certainIn.delete(change);
           certainIn.set(change, listsOfChange);

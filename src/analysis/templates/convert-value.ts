@@ -139,7 +139,13 @@ export function createPasswordTest(): (path: Path) => boolean {
 
 /**
  * Returns the function that converts a value. It walks the value and a copy with masked secrets side by side, and so
- * learns which parts are secrets. Lists and maps without templates are converted once for all hosts.
+ * learns which parts are secrets:
+ *
+ *     node:    {user: app, password: abc}
+ *     masked:  {user: app, password: abc}    # with `abc` marked as sensitive
+ *
+ * `user` is the same node in both, and becomes a plain text. `password` is not, and becomes a placeholder that calls
+ * `mark` when it is read. A list or map without templates is the same for all hosts, and is converted once.
  */
 export function createConverter(listeners: ReadListeners): Converter {
   const { decrypt, isPasswordName, noteRead } = listeners;

@@ -77,6 +77,7 @@ export function variablesOfHost(
   return {
     get,
     listLayers,
+    // Whether the host sets a name such as `inventory_hostname`, and its value beats the one that Ansible gives it.
     replacesMagic: (name) =>
       hasName(resolved, host, name) && !isHiddenByAnsible(name, 'task', listLayers),
     hasUnreadFiles: unreadFileNotes.length > 0,
@@ -155,6 +156,8 @@ export function toTemplateInventory(
   const hosts = once(() => new Map(view().hosts.map((host) => [host.host.name, host])));
   return {
     ...settings,
+    // The groups as Ansible reads them from the output of `--list`. That includes the *carriers*, the groups that this
+    // program adds to hand one value to many hosts.
     read: once(() => {
       const all = listAll();
       const listed = all.listed ?? all;

@@ -150,10 +150,11 @@ export function createPlays(
     const settings = inventory.readSettings(undefined);
     return planRuns(openInterpreter(project, { hosts, settings, isShared, takesVisible, flags }));
   };
-  // There are two kinds of interpreter. The usual one, under the key `false`, allows for files that cannot be read.
-  // Those of `takeVisible` ignore such files, and are kept under their flags, or under `true` without any.
-  const runsByKind = new Map<RunFlags | boolean, Runs>();
-  const runs = (): Runs => memo(runsByKind, false, () => open(false));
+  // The usual interpreter allows for files that cannot be read.
+  let usualRuns: Runs | undefined;
+  const runs = (): Runs => (usualRuns ??= open(false));
+  // Those of `takeVisible` ignore such files. There is one for each command line.
+  const visibleRuns = new Map<RunFlags | undefined, Runs>();
   const plays: Plays = {
     project,
     inventory,
@@ -161,7 +162,8 @@ export function createPlays(
     nameInAnsible: (key) => variableName(key, resolved.inventory.ansible),
     listGroups: (host) => runs().interpreter.hosts.listGroups(host),
     listPlanned: (play) => (play ? (runs().byPlay.get(play) ?? []) : runs().all),
-    takeVisible: (flags) => memo(runsByKind, flags ?? true, () => open(true, flags)),
+    takeVisible: (flags) => memo(visibleRuns, flags, () => open(true, flags)),
+    // `keep(owner, key, compute)` is a cache that ends with the interpreter, and so with each decryption.
     listStarts: (host) =>
       runs().interpreter.keep(plays, host, () =>
         listApplying(runs().all, host).map((planned) => startOf(planned.run(), host)),
@@ -194,7 +196,8 @@ export function createPlays(
         ];
         if (!attempts.includes(true)) return result;
         // A file was decrypted, so the plays must be followed again.
-        runsByKind.clear();
+        usualRuns = undefined;
+        visibleRuns.clear();
       }
     },
   };

@@ -6,24 +6,19 @@
  * *step* of a play, which is a task or the start of the play, of a role or of a file. The other hosts, their files, the
  * playbooks and the vault passwords are read only if a template needs them.
  */
-import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { memo, once } from '../../base/data/memo.js';
 import { createFileInterpreter } from '../../formats/jinja/template-files.js';
-import { listAllFiles } from '../../inventory/resolve/host-files.js';
-import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
-import { everything } from '../../inventory/resolve/select.js';
-import { listInventoryPaths, type OpenInventory } from '../../ansible/layers/open-inventory.js';
-import { viewAsPlay, viewAsPlayDecrypted } from '../../ansible/layers/play-view.js';
+import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 import { withWrites, variablesAtStep } from './step-variables.js';
 import type { Step } from './steps.js';
-import { type PlaybookOptions, type Subject, openPlaysOf } from './named-plays.js';
-import { readController } from '../templates/controller.js';
+import { type Subject, openPlaysOf } from './named-plays.js';
 import { createEvaluator, type Evaluator, type EvaluatorOptions } from '../templates/evaluator.js';
 import { withVault } from '../templates/open-vault.js';
 import { createPlayNotes } from './play-notes.js';
 import {
+  type ListPlayNotes,
   toTemplateInventory,
   variablesOfHost,
-  type WholeInventory,
 } from '../templates/resolved-variables.js';
 import type { HostVariables, OtherVariables } from '../templates/template-inventory.js';
 import type { TemplateScope } from '../templates/scopes.js';
@@ -32,6 +27,7 @@ import { type EvaluatedValue, evaluateValue } from '../templates/evaluate-value.
 import type { Node } from '../../formats/yaml/node.js';
 import { hidingResults } from '../templates/hide-results.js';
 import type { Path } from '../templates/convert-value.js';
+import { createOtherHosts, type OtherHosts } from './other-hosts.js';
 
 /** Where a template is evaluated: on one host, at a step of a play or before any play. */
 export interface Task {
@@ -91,26 +87,11 @@ export async function withTasks<T>(
   const otherHosts = createOtherHosts(inventory, request);
   const runAttempt = (): Promise<T> =>
     withVault(openKeyring, (decrypt) => {
-      const interpreter = createFileInterpreter();
-      const evaluators = new Map<string | undefined, Evaluator>();
-      const hostvarsByStep = new Map<Step, OtherVariables>();
-      // The tasks of one playbook folder share an evaluator, and those of one step share their `hostvars`.
-      const open = (play: Step | undefined, host: ResolvedHost, variables: HostVariables): Task => {
-        const evaluator = memo(evaluators, play?.play.folder.path, (folder) => {
-          const wholeInventory = toTemplateInventory(otherHosts.describe(folder), notes.inHostvars);
-          return createEvaluator(wholeInventory, { decrypt, interpreter, reveals });
-        });
-        // In a play, `hostvars` and `groups` also show what earlier tasks have set.
-        const hostvars =
-          play && memo(hostvarsByStep, play, () => withWrites(evaluator.inventory, play));
-        const visible = hostvars
-          ? { ...variables, members: hostvars.members, openOthers: () => hostvars }
-          : variables;
-        return { play, evaluator, scope: evaluator.openScope(host.host.name, visible) };
-      };
+      const open = createTaskBuilder(otherHosts, notes.inHostvars, { decrypt, reveals });
       const opener: TaskOpener = {
         inInventory: (host) => open(undefined, host, variablesOfHost(shown, host, notes.inAnyPlay)),
         atStart(start, host) {
+          // `listed` is the host without its `group_vars` and `host_vars`. The play adds these itself.
           const listed = host.files?.listed ?? host;
           return open(
             start,
@@ -135,6 +116,33 @@ export async function withTasks<T>(
   return (await otherHosts.complete()) ? await runWithPlayFiles() : result;
 }
 
+/**
+ * Returns a function that builds the `Task` of a host from its variables. The tasks of one playbook folder share an
+ * evaluator, and those of one step share their `hostvars`. `listNotes` gives the notes on a read of `hostvars`.
+ */
+function createTaskBuilder(
+  otherHosts: OtherHosts,
+  listNotes: ListPlayNotes,
+  secrets: Pick<EvaluatorOptions, 'decrypt' | 'reveals'>,
+): (play: Step | undefined, host: ResolvedHost, variables: HostVariables) => Task {
+  const interpreter = createFileInterpreter();
+  const evaluators = new Map<string | undefined, Evaluator>();
+  const hostvarsByStep = new Map<Step, OtherVariables>();
+  return (play, host, variables) => {
+    const evaluator = memo(evaluators, play?.play.folder.path, (folder) => {
+      const wholeInventory = toTemplateInventory(otherHosts.describe(folder), listNotes);
+      return createEvaluator(wholeInventory, { ...secrets, interpreter });
+    });
+    // In a play, `hostvars` and `groups` also show what earlier tasks have set.
+    const hostvars =
+      play && memo(hostvarsByStep, play, () => withWrites(evaluator.inventory, play));
+    const visible = hostvars
+      ? { ...variables, members: hostvars.members, openOthers: () => hostvars }
+      : variables;
+    return { play, evaluator, scope: evaluator.openScope(host.host.name, visible) };
+  };
+}
+
 /** Evaluates the value at a path in each task that has its variable, or in the first task if none has. */
 export function evaluateInEach(
   tasks: readonly Task[],
@@ -154,56 +162,4 @@ export function evaluateInEach(
       value,
     ),
   }));
-}
-
-/** The whole inventory, for templates that read `hostvars` or `groups`. */
-interface OtherHosts {
-  /** `folder` is that of a named playbook. */
-  readonly describe: (folder: string | undefined) => WholeInventory;
-  /**
-   * Tries to read the variables files that a template has met, but that were encrypted or unreadable. Returns false if
-   * there is nothing to try.
-   */
-  readonly complete: () => Promise<boolean>;
-}
-
-function createOtherHosts(start: OpenInventory, options: PlaybookOptions): OtherHosts {
-  const { openKeyring } = options;
-  const files = listInventoryPaths(start);
-  let inventory = start;
-  const selectAll = oncePerObject((current: OpenInventory) => current.select(everything).value);
-  const listAll = (): ResolvedInventory => selectAll(inventory);
-  const controller = readController(start.files.system, start.readSettings(undefined));
-  // For each playbook folder, all hosts with the values of their `group_vars` and `host_vars`.
-  const views = new Map<string | undefined, ResolvedInventory>();
-  return {
-    describe: (folder) => ({
-      files,
-      playbookDir: folder,
-      controller,
-      listAll,
-      viewAll: () =>
-        memo(
-          views,
-          folder ?? options.playbookDir,
-          (playbookDir) => viewAsPlay(inventory, listAll(), { playbookDir }).value,
-        ),
-    }),
-    async complete() {
-      const unread = [...views.values()]
-        .flatMap(({ hosts }) => listAllFiles(hosts))
-        .filter((file) => file.unread !== undefined);
-      // Ansible may be able to read a plain file that this tool cannot. `loadWhole` asks it for the values of all
-      // hosts.
-      if (unread.some(({ isEncrypted }) => !isEncrypted))
-        inventory = (await start.loadWhole?.()) ?? start;
-      const decrypts = unread.some(({ isEncrypted }) => isEncrypted) && openKeyring().isConfigured;
-      if (!decrypts && inventory === start) return false;
-      for (const playbookDir of views.keys()) {
-        const view = await viewAsPlayDecrypted(inventory, listAll(), { playbookDir, openKeyring });
-        views.set(playbookDir, view.value);
-      }
-      return true;
-    },
-  };
 }

@@ -92,8 +92,9 @@ export async function compare(
   // With errors, there is no comparison. Only a change that repairs the old side may still get a result.
   if (!loaded.old.valid || !loaded.new.valid)
     return ok({ compared: await judgeRepair(system, change, settings), sides });
+  // For `--consumers`: the references from other inventories to the exports of this one, which is known to them by the
+  // path of its typed source. They are searched on the new side: in its `tree` if it is a revision, and else on disk.
   const tree = origins.new.kind === 'revision' ? origins.new.tree : undefined;
-  // For `--consumers`: the references from other inventories to the exports of this one.
   const exportUses =
     folders &&
     findUses(analysis.files, { folders, tree }, environment.typed[0] ?? origins.new.target);

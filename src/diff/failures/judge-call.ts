@@ -25,7 +25,10 @@ import { failedBefore } from './old-failures.js';
 
 /**
  * Undefined if the fault is of no interest. `findsWarnings` is true for `--fail-on warning`, and only then does it
- * matter whether a conditional fault is new.
+ * matter whether a conditional fault is new. The result has three separate verdicts:
+ * - `isNewFailure`: the failure stops the gate.
+ * - `isNewIfReached`: it is new but conditional, and so stops only `--fail-on warning`.
+ * - `isShown`: the review lists the task with the status `fails`.
  */
 export function judgeCall(
   sides: Both<PlaySide>,
@@ -51,7 +54,8 @@ export function judgeCall(
   const missingNames = listMissingNames(sides.new, faulty);
   // A name `isExpected` if the play asks the user for it, so that its absence is no mistake.
   const unexpectedNames = missingNames.filter(({ isExpected }) => !isExpected);
-  // The review names one missing variable, preferably an unexpected one that the old call did not lack.
+  // The review names one missing variable, preferably an unexpected one that the old call did not lack. So
+  // `missingName` is an expected one only if all are.
   const missingName =
     unexpectedNames.find(({ name }) => old?.fault?.missingNames.includes(name) !== true) ??
     unexpectedNames[0] ??

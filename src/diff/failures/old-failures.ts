@@ -67,20 +67,17 @@ const mayHaveWorked: ReadonlySet<Fault['kind']> = new Set([
   'missing source',
 ]);
 
-/**
- * Whether the old version of the call has failed too. An old call that only lacked variables may have worked with `-e`.
- * It excuses the new call only if the new call lacks variables too, and if the play did not ask for all the variables
- * that the old call lacked.
- */
+/** Whether the old version of the call has failed too, in a way that excuses the new fault. */
 function hasFailed(side: PlaySide, { fault, old }: FaultyCall): boolean {
   const oldFault = old && findSeriousFault(old, fault);
   if (old === undefined || oldFault === undefined) return false;
   if (mayHaveWorked.has(oldFault.kind)) return keyOfFault(oldFault) === keyOfFault(fault);
+  // The old call was broken by something other than a missing variable, which excuses any fault.
   if (oldFault.missingNames.length === 0) return true;
-  return (
-    fault.missingNames.length > 0 &&
-    oldFault.missingNames.some((name) => !asksFor(toNameScope(side), old.step.run, name))
-  );
+  // The old call only lacked variables, and may have worked with `-e`. That excuses no fault of another sort.
+  if (fault.missingNames.length === 0) return false;
+  // If the play asked for all those variables, its users supplied them, and the call did work.
+  return oldFault.missingNames.some((name) => !asksFor(toNameScope(side), old.step.run, name));
 }
 
 /**
@@ -95,19 +92,21 @@ function lackedName({ host, fault, oldCalls }: FaultyCall, name: string): boolea
 
 /**
  * Whether another environment, such as production beside staging, may set the name, and the playbook is meant only for
- * that one. The sign is that the old playbook already lacked one of that environment's variables.
+ * that one. The sign is that the old playbook already lacked one of that environment's variables:
+ *
+ *     db_host: db1    # production/group_vars/all.yml; on staging, an old task already failed without it
+ *     db_port: 5432   # in the same file; a new task that lacks it on staging is excused
  */
 function servesOtherEnvironment(side: PlaySide, faulty: FaultyCall, name: string): boolean {
   const { host, call } = faulty;
   const { names, hasVault } = readOtherEnvironments(call.step.run.interpreter.project);
+  // Nothing sets the other name for this host, an old task failed without it, and the play does not ask for it.
+  const wasLackedHere = (other: string): boolean =>
+    findGivenValue(call.step, host, other) === undefined &&
+    lackedName(faulty, other) &&
+    !asksFor(toNameScope(side), call.step.run, other);
   return (
-    (names.includes(name) || (hasVault && name.startsWith('vault_'))) &&
-    names.some(
-      (other) =>
-        findGivenValue(call.step, host, other) === undefined &&
-        lackedName(faulty, other) &&
-        !asksFor(toNameScope(side), call.step.run, other),
-    )
+    (names.includes(name) || (hasVault && name.startsWith('vault_'))) && names.some(wasLackedHere)
   );
 }
 

@@ -40,7 +40,6 @@ export function findReplacedValues(
     const replacements = pairs.flatMap(([plain, reference]) => {
       if (plain === undefined || reference === undefined) return [];
       if (written.countReferences(reference) <= written.countReferences(plain)) return [];
-      // `kept` are the strings of the value with the reference. `lost` are those that only the plain value has.
       const kept = new Set(textsIn(reference));
       return { kept: [...kept], lost: textsIn(plain).filter((text) => !kept.has(text)) };
     });
@@ -51,21 +50,37 @@ export function findReplacedValues(
     );
     const textsOfVariable = (name: string): readonly string[] =>
       definitions.get(name)?.flatMap(({ value }) => textsIn(value)) ?? [];
-    const secretParts = unite(replacements, ({ lost, kept }) => {
-      // If `{{ pin }}` becomes `{{ vault_pin }}`, the secret is in the value of `pin`. So the variables that only the
-      // lost texts read are searched too, at any depth.
-      const keptNames = new Set(kept.flatMap(listNames));
-      const lostNames = lost.flatMap(listNames).filter((name) => !keptNames.has(name));
-      const lostAtAnyDepth = reachableFrom(lostNames, (name) =>
-        textsOfVariable(name).flatMap(listNames),
-      );
-      const keptWords = new Set(kept.flatMap(listWords));
-      return [...lost, ...[...lostAtAnyDepth].flatMap(textsOfVariable)].flatMap((text) =>
-        listSecretParts(text, keptWords),
-      );
-    });
+    const secretParts = unite(replacements, (replacement) =>
+      listLostSecrets(replacement, textsOfVariable),
+    );
     return secretParts.map((text) => ({ text, side }));
   });
+}
+
+interface Replacement {
+  /** The strings of the value with the reference. */
+  readonly kept: readonly string[];
+  /** The strings that only the plain value has. */
+  readonly lost: readonly string[];
+}
+
+/**
+ * The parts of the lost strings that may be the secret. If `{{ pin }}` becomes `{{ vault_pin }}`, the secret is in the
+ * value of `pin`. So the variables that only the lost strings read are searched too, at any depth.
+ */
+function listLostSecrets(
+  { lost, kept }: Replacement,
+  textsOfVariable: (name: string) => readonly string[],
+): readonly string[] {
+  const keptNames = new Set(kept.flatMap(listNames));
+  const lostNames = lost.flatMap(listNames).filter((name) => !keptNames.has(name));
+  const lostAtAnyDepth = reachableFrom(lostNames, (name) =>
+    textsOfVariable(name).flatMap(listNames),
+  );
+  const keptWords = new Set(kept.flatMap(listWords));
+  return [...lost, ...[...lostAtAnyDepth].flatMap(textsOfVariable)].flatMap((text) =>
+    listSecretParts(text, keptWords),
+  );
 }
 
 /** A Jinja expression or statement, such as `{{ pin }}` or `{% if pin %}`. */
@@ -99,7 +114,10 @@ function listSecretParts(text: string, keptWords: ReadonlySet<string>): readonly
 
 /**
  * Pairs each variable of one side with its value in the same layer of the other side. A variable that is gone there is
- * paired with each added variable that may be its successor under a new name; see `listUnshared`.
+ * paired with each added variable that may be its successor under a new name, because the two share a *clue*:
+ *
+ *     user: app       user: app                       # paired by their key
+ *     db_pin: 1234    pin_code: "{{ vault_pin }}"     # paired since both follow `user`, and both have the word `pin`
  */
 function pairWritten(
   { layers }: WrittenVariables,

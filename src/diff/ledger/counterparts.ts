@@ -106,7 +106,7 @@ function listParents({ keys }: Leaf): readonly string[] {
 /** A text that is equal for variables with the same values. `mask` may take out what is not to count. */
 function spellAll(
   units: readonly PlacedUnit[] | undefined,
-  mask: (text: string) => string = String,
+  mask: (text: string) => string = (text) => text,
 ): string {
   return JSON.stringify(
     units?.map(({ leaves }) => leaves.map((leaf) => [leaf.keys, mask(spell(leaf))])),
@@ -133,19 +133,27 @@ function findComputedNames(variables: Counterparts['variables']): ReadonlySet<st
   );
 }
 
-/** Maps old names to new ones. Ansible itself reads the names that start with `ansible_`, so they cannot be renamed. */
+/**
+ * Maps old names to new ones. A name that only the old side has is paired with one that only the new side has, if their
+ * values are the same. A value may read a variable that is renamed too, so all such names are masked in it:
+ *
+ *     old                   new                        masked
+ *     port: 80              http_port: 80              80
+ *     url: ":{{ port }}"    uri: ":{{ http_port }}"    ":{{ ? }}"
+ *
+ * Several names with the same value are paired in their order.
+ */
 function findRenames(
   variables: Counterparts['variables'],
   { projects }: JoinedEvidence,
 ): ReadonlyMap<string, string> {
-  // The names that only one side has. Two of them are a rename if they have the same values.
+  // Ansible itself reads the names that start with `ansible_`, so they cannot be renamed.
   const unsharedBySide = mapBoth(variables, (byName, side) =>
     [...byName.keys()].filter(
       (name) => !variables[otherOf(side)].has(name) && !name.startsWith('ansible_'),
     ),
   );
   const unsharedNames = new Set(concatBoth(unsharedBySide));
-  // A value may read another variable that is renamed too, so all these names are masked in it.
   const mask = (text: string): string =>
     text.replaceAll(/\w+/g, (word) => (unsharedNames.has(word) ? '?' : word));
   const byValue = mapBoth(unsharedBySide, (names, side) =>

@@ -63,8 +63,8 @@ function judgeByReaders(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
   if (evidence.kindOf(unit.path) === 'inventory') {
     if (!evidence.areHostsKnown) return unexplained('unknown-effect');
     // The review lists each value of the inventory that changes on any host. This value is not listed, so all hosts
-    // keep theirs. The rules below still judge a variable that both sides define, if its readers are equal or were not
-    // followed.
+    // keep theirs. That is explanation enough in two cases: only one side has the definition, or its readers were
+    // followed and got to any stage but `equal`, such as `skipped`. Anything else is left to the rules below.
     if (!isEditedInPlace || (finding !== undefined && finding.stage !== 'equal'))
       return idle('kept-value');
   } else if (!evidence.isLoaded(unit.path)) {

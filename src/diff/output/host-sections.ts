@@ -42,7 +42,14 @@ export function listEffects({
 
 /**
  * The first section has no title. It has the entries for the hosts that the first line of the review names. An entry
- * that would be alone in its section stands there too, and names its hosts itself.
+ * that would be alone in its section stands there too, and names its hosts itself. If the first line names web1, web2
+ * and db1:
+ *
+ *     task A            # for all three hosts
+ *     task B  on db1    # the only entry for db1
+ *     On web[1:2]       # a section, since two entries have these hosts
+ *       task C
+ *       task D
  */
 export function listHostSections(merged: MergedReview): readonly Section[] {
   const isInPlaysSection = createPlayTest(merged);

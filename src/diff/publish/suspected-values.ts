@@ -47,16 +47,22 @@ export function findSuspectedValues(
   const readAllLeaves = once(() =>
     mapBoth(readFiles(true), (leaves, key) => [...leaves, ...playLeaves[key]]),
   );
+  const listSuspects = (side: SideKey): readonly Leaf[] => {
+    // The files of plays and roles expose the side, so the values of its inventory are suspected too. The second test
+    // rules out a secret that has only moved between a role and the inventory.
+    if (lacksEncrypted(playLeaves, side) && lacksEncrypted(readAllLeaves(), side))
+      return readAllLeaves()[side];
+    // The inventory exposes the side. `hide-plain-text.ts` takes care of the inventory's own values.
+    if (exposedByInventory.includes(side)) return playLeaves[side];
+    // The side is not exposed, so only the values that a reference to a secret replaces are suspected.
+    return keepReplacedByReference(
+      playLeaves[side],
+      playLeaves[otherOf(side)],
+      sides[otherOf(side)],
+    );
+  };
   return sideKeys.flatMap((side) => {
-    // The second test rules out a secret that has only moved between a role and the inventory.
-    const isExposedByPlays =
-      lacksEncrypted(playLeaves, side) && lacksEncrypted(readAllLeaves(), side);
-    const leaves = isExposedByPlays ? readAllLeaves()[side] : playLeaves[side];
-    // On a side that is not exposed, only the values that a reference to a secret replaces are suspected.
-    const suspects =
-      isExposedByPlays || exposedByInventory.includes(side)
-        ? leaves
-        : keepReplacedByReference(leaves, playLeaves[otherOf(side)], sides[otherOf(side)]);
+    const suspects = listSuspects(side);
     if (suspects.length === 0) return [];
     return suspectTexts(listUnsharedValues(suspects, readAllLeaves()[otherOf(side)]), side);
   });

@@ -91,6 +91,14 @@ const passesArguments = /^(?:default|d|ternary|format|combine|union)$/;
 /**
  * The variables whose values can become the result of an expression. Those that only choose it are
  * left out, such as `stage` in `keys[stage]`, in a condition, and in the arguments of a lookup.
+ *
+ * The tokens are read from left to right, and each bracket opens a `Level`. For `urls[stage] | default(db.url)`:
+ *
+ *     urls      adds the path ['urls']
+ *     [stage    opens a level that gives no result, so `stage` is skipped
+ *     ]         closes it, and replaces the path by ['urls', null], where null is any key
+ *     (db       opens a level that gives a result, since it follows `default`, and adds ['db']
+ *     .url      replaces that by ['db', 'url']
  */
 function listResultVariables(code: string, locals: Locals): readonly ValueKeys[] {
   const tokens = scanJinja(code, 'expression');

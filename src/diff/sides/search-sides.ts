@@ -50,10 +50,7 @@ export async function searchInstead(
   if (!isDefault) return undefined;
   const { system } = machine;
   // `located` fails if the files on disk have no default inventory. Only then are they searched.
-  const project = located.ok || forbidsSearch(request) ? undefined : findProject(system);
-  // `system.project` is set if the project lies above the working directory. `findPairs` may go there later.
-  const isHere = project !== undefined && project.system.project === undefined;
-  const guessed = isHere ? startWithGuess(request, project) : undefined;
+  const guessed = located.ok ? undefined : guessOnDisk(system, request);
   // The guess is trusted unless the change edits an `ansible.cfg`, which may have named another inventory before.
   if (guessed !== undefined && !(await editsAnsibleCfg(system, origins))) return guessed;
   // Both sides are searched as with `--recursive`. The user has named no path, so all operands are revisions.
@@ -64,12 +61,20 @@ export async function searchInstead(
     areSeveral: true,
   };
   const listed = await findPairs(machine, request, onlyRevisions, { recursive: true });
-  // `findPairs` gives a `Choice` if it has found no inventory. An error is dropped, so that the caller reports the
-  // missing default inventory instead.
+  // `findPairs` gives a `Choice` if it has found no inventory: the project above, or else an error. The error is
+  // dropped, so that the caller reports the missing default inventory instead.
   if (isChoice(listed)) return guessed ?? (listed.kind === 'project' ? listed : undefined);
   // The guess is given up only if the edited `ansible.cfg` has ceased to name an inventory, which must be reported.
   if (guessed !== undefined && !listed.some(findLostInventory)) return guessed;
   return await chooseAmong(machine, request, listed.map(dropEmptyFolders));
+}
+
+/** Starts again with the inventory that the user must mean, unless its project lies above the working directory. */
+function guessOnDisk(system: System, request: SideChoiceRequest): ProjectStart | undefined {
+  if (forbidsSearch(request)) return undefined;
+  const project = findProject(system);
+  // `system.project` is set if the project lies above the working directory. `findPairs` may go there later.
+  return project.system.project === undefined ? startWithGuess(request, project) : undefined;
 }
 
 /** Chooses the inventories that a search has found. Undefined if none of them is worth comparing. */

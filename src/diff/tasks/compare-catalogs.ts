@@ -191,15 +191,16 @@ function compareInLimit(
   const limit = result.work.findExceeded(step, host);
   if (limit === undefined) return compareAll();
   if (limit === 'calls' && result.mayStopGate) {
+    // Even a gate gives up at a much higher limit. `mayEvaluate` then notes the host itself.
     if (!playbook.mayEvaluate(step, host)) return [];
     // `shown` notes that the host was compared, but that not all its differences are shown.
     leaveOut(result, 'shown', step, host);
     return compareAll().filter(result.mayStopGate);
   }
   leaveOut(result, limit, step, host);
-  const rowsNearEdits = rows.filter(
-    (row) => limit === 'calls' && nearRows?.has(itemAt(playbook.rows, row)),
-  );
+  // The other limit is that for made-up hosts. Past it, such a host is not compared at all.
+  if (limit !== 'calls') return [];
+  const rowsNearEdits = rows.filter((row) => nearRows?.has(itemAt(playbook.rows, row)));
   if (rowsNearEdits.length === 0) return [];
   return compareHost({ ...playbook, mayEvaluate: startNearRows(result) }, host, rowsNearEdits);
 }

@@ -121,8 +121,11 @@ function isRuledOut(
   const seesRealOutcome = keyword === 'changed_when' || keyword === `${outcome}_when`;
   const isOwnCondition = owners.at(-1) === task.node;
   if (seesRealOutcome && isOwnCondition) return false;
+  // All conditions in the list of such a keyword must hold, so one `false` is enough.
   if (!itemsAt(task.node, `${outcome}_when`).some(isFalse)) return false;
-  return outcome === 'changed' || isOwnCondition || !mayFailAnyway(project, task);
+  // A task may still fail after `failed_when: false`, as by a timeout. But only the tasks after it can see that.
+  if (outcome === 'changed' || isOwnCondition) return true;
+  return !mayFailAnyway(project, task);
 }
 
 const taskTimeout = {

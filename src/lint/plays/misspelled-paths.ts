@@ -37,8 +37,8 @@ export function findMisspelledPaths(
 
 /** Reports each misspelled role at the first use of its name, where the hint on a missing role would be. */
 function findMisspelledRoles(project: Project): readonly RuleFinding[] {
-  // A gap is a role or file that could not be read. The set has only the first gap for each name. Several plays may
-  // share a gap, so it is deleted when it is checked.
+  // A gap is a role or file that could not be read. `listGaps` has the first gap for each name, but not its play, which
+  // decides where roles are searched. So the plays are walked, and each gap is checked in the first play that has it.
   const unchecked = new Set(listGaps(project).filter(({ kind }) => kind === 'missing-role'));
   return project.plays.flatMap((play) =>
     contentsOf(project, play).gaps.flatMap((gap) => {

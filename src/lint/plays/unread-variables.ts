@@ -70,12 +70,14 @@ export function findUnreadVariables(
     if (roles === undefined || !isUnread(variable)) return [];
     // A similar name that an installed role reads, and that nothing sets.
     const meant = openUnsetReads(files).findSimilar(variable.name);
-    const mayBeRead = meant === undefined && missingRoleMayRead(variable);
+    const mayBeRead = missingRoleMayRead(variable);
     const finding = meant
-      ? reportMeant(variable, meant, missingRoleMayRead(variable))
+      ? reportMeant(variable, meant, mayBeRead)
       : reportPrefixed(variable, roles, mayBeRead);
-    // Without an inventory the groups are not known, and the prefix may be the name of one. That gives only a hint.
-    return { ...finding, diagnostic: hintIf(hosts === undefined || mayBeRead, finding.diagnostic) };
+    // Without an inventory the groups are not known, and the prefix may be the name of one. A missing role is an excuse
+    // only if no meant name was found.
+    const isHint = hosts === undefined || (mayBeRead && meant === undefined);
+    return { ...finding, diagnostic: hintIf(isHint, finding.diagnostic) };
   });
   // The second is for the other variables, if a name that is one edit away is read.
   const lacksPrefix = (variable: Variable): boolean => findRolesWithPrefix(variable) === undefined;
@@ -142,6 +144,7 @@ const indexEndings = oncePerObject((roles: RolesOfPrefix): ReadonlyMap<string, R
       key.startsWith(prefix) ? [[key.slice(prefix.length), role] as const] : [],
     ),
   );
+  // A map keeps the last value of a key, so the entries are reversed to let the first role win.
   return new Map(entries.reverse());
 });
 

@@ -82,7 +82,7 @@ function checkGroup(sections: readonly Section[]): readonly (Repeat & { finding:
       const hostsByEarlierLine = groupedBy(hostsOf(line), (host) => lastLineOf.get(host));
       for (const [earlier, hosts] of hostsByEarlierLine)
         // The line repeats a host only if it has no port, or the same one. Another port is left to `ignored-ports.ts`.
-        if ([undefined, portOf(earlier)].includes(portOf(line)))
+        if (portOf(line) === undefined || portOf(line) === portOf(earlier))
           repeats.push({ group, earlier, line, hosts, isAdjacent: lines[index - 1] === earlier });
       for (const host of hostsOf(line)) lastLineOf.set(host, line);
     }
@@ -138,9 +138,11 @@ const readVariables = oncePerObject(({ children, alias }: Item): ReadonlyMap<str
 /** The name that follows in a series: `web02.dc1` for `web01.dc1`, and `192.0.2.8` for `192.0.2.7`. */
 function countUp(host: string): string | undefined {
   const labels = host.split('.');
+  // An IP address counts in its last label, and a name in the first label that has a digit.
   const index = /^[\d.]+$/.test(host)
     ? labels.length - 1
     : labels.findIndex((label) => /\d/.test(label));
+  // `r2web01` gives `['r', '2', 'web', '01', '']`, so the last number is always the last part but one.
   const parts = labels[index]?.split(/(\d+)/) ?? [];
   const digits = parts.at(-2);
   if (digits === undefined) return undefined;

@@ -64,12 +64,15 @@ export function findEntryInLoop(
   const { step } = job;
   const loop = findLoop(step.task);
   if (loop === undefined) return undefined;
+  // A quick test: the task has read `hostvars` already, or its loop has that word in a template.
   const mayHoldEntries =
     job.scopes.hasReadHostvars(step) ||
     listTemplates(loop.value, []).some(({ node }) => node.value.includes('hostvars'));
+  if (!mayHoldEntries) return undefined;
   const isNew = isNewCore(job.engine.controller);
   const failsAtOnce = isNew || evaluatesTerms.has(shortPluginName(loop.key.slice('with_'.length)));
-  if (!mayHoldEntries || (!failsAtOnce && loop.key !== 'loop')) return undefined;
+  // On an older core, a loop such as `with_items` passes a broken entry on without failing.
+  if (!failsAtOnce && loop.key !== 'loop') return undefined;
   const failsInTask = createTaskTest(job);
   for (const pass of passes) {
     // A pass with `doubt` may never happen.
@@ -118,7 +121,8 @@ function listBrokenInItem(job: TaskJob, pass: Pass<Raw>): readonly BrokenEntry[]
 
 /**
  * Returns a test whether the failing template of a broken entry also fails with the variables of the task. It does not
- * if the loop sets the missing name. Each template is evaluated only once: a repeated one gives false.
+ * if the loop sets the missing name. Each template is evaluated only once. A repeated one gives false, as it did the
+ * first time, since the search ends at the first true.
  */
 function createTaskTest({ engine, step, openScope }: TaskJob): (broken: BrokenEntry) => boolean {
   const tested = new Set<object>();
