@@ -166,7 +166,16 @@ function afterExtending(lower: Survivors, step: Write<undefined>): Survivors {
 /** The kinds of value that a higher one can be merged with. */
 const mergingKinds: readonly (Node['kind'] | undefined)[] = ['map', 'list', 'unknown'];
 
-/** Updates the survivors for a value that replaces the lower one. */
+/**
+ * Updates the survivors for a value that replaces the lower one. A replaced value may still be needed:
+ *
+ *     db: {host: a}     # the lowest order
+ *     db: none          # hides a map, so its survivors get `blocksLowerMerge`
+ *     db: {port: 1}     # replaces `none`, which stays needed: without it, the host would get `db.host` too
+ *
+ * The `effect` of a value is `merge` for a plain map, and `replace` for a scalar or plain list. A marker such as
+ * `!replace`, `!append` or `!unset` gives it another.
+ */
 function afterReplacing(lower: Survivors, step: Write<undefined>): Survivors {
   const { node, effect, lowerKind, duplicates } = step;
   const entries = listWritten(step);
@@ -184,8 +193,10 @@ function afterReplacing(lower: Survivors, step: Write<undefined>): Survivors {
       effect === 'unset' ? hasLower : lower.blocksLowerMerge || mergingKinds.includes(lowerKind),
     isSet: effect !== 'unset',
   };
+  // A higher order may yet repeat a plain replacement, so `markPath` judges the entries of a choice at the end.
   if (survivors.choice !== undefined) return survivors;
-  // A map with keys is judged by its entries, unless it is needed to replace something.
+  // A map with keys is judged by its entries, unless it is needed to replace something. An empty map of the same order
+  // adds nothing to it, and is redundant.
   const isReplacing = effect === 'replace' && (hasLower || node.kind !== 'map');
   if (isReplacing || !entries.some(hasKeys)) pushAll(survivors.needed, entries);
   else

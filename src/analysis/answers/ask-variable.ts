@@ -53,7 +53,8 @@ export async function askVariable(
     at === 'inventory'
       ? lookInInventory(shown, keys)
       : await withPlays(subject, (plays) => lookInPlays(plays, shown, keys, at));
-  // `origin.whole` is the variable as it is written, and is undefined if nothing sets it.
+  // A look needs evaluation if its value has a template. `origin.whole` is the variable as it is written, and is
+  // undefined if nothing sets it. With `readers`, the step must also read the variable, which `reads` says.
   const needsEvaluation = (look: Look): boolean =>
     look.origin.whole !== undefined &&
     (at !== 'readers' || look.reads !== undefined) &&

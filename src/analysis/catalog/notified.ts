@@ -80,7 +80,8 @@ export function withNotified(steps: readonly Step[], view: HostSteps): readonly 
     const mayAllBeNotified = flush.isLast && entries.some(hidesTasks);
     if (flushHappens !== 'no')
       runHandlers(stepGroup, view, { pending, mayAllBeNotified, add, note });
-    // What a handler has notified may wait for the next flush.
+    // A certain flush uses up the names that were notified before it. Any other name was notified by a handler during
+    // the flush, and may have to wait for the next one.
     if (flushHappens === 'yes') pending = pending.filter(({ name }) => !notifiedBefore.has(name));
   }
   return entries.map((entry) => {
@@ -147,8 +148,8 @@ function runHandlers(steps: readonly Step[], view: HostSteps, state: FlushState)
   for (let waitingBefore = -1; waitingBefore !== waiting.size;) {
     waitingBefore = waiting.size;
     for (const [handler, handlerSteps] of waiting) {
-      // Undefined if nothing has notified the handler, and false if Ansible may pick another.
-      // A step that is no handler always counts.
+      // A step that belongs to no handler always counts. A handler is undefined here while nothing has notified it, and
+      // so keeps waiting. It is false if Ansible may pick another of the same name.
       const isSure = findHandler(handler) === undefined || listPicked().get(handler);
       if (isSure === undefined) continue;
       waiting.delete(handler);
@@ -196,8 +197,9 @@ function followNotifications(
     else for (const wanted of [name, ...listTopics(handler)]) notify(wanted, Infinity);
   }
   const reachedByKey = new Map<string, readonly Step[]>();
-  // The times at which a role with handlers is loaded, starts or ends. Only then can a name begin to reach other
-  // handlers.
+  // The times at which a role with handlers is loaded (`since`), starts or ends. Only then can a name begin to reach
+  // other handlers. Each border is the last time before the change, and -1 stands for a role that is loaded with the
+  // play, whose `since` is -Infinity. `loadOf` gives the use of the role that a handler comes from.
   const roleBorders = handlers
     .flatMap((handler) => loadOf(handler) ?? [])
     .flatMap(({ since, role }) => [Math.max(since, -1), role.time, role.until - 1])

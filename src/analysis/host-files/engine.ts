@@ -6,49 +6,36 @@
  * `createEngine` wires four parts together:
  * - the evaluator (`../templates/`) gives the values of variables;
  * - the file interpreter (`formats/jinja/`) runs the Jinja of a file, and leaves the holes;
- * - the `Watcher` below keeps track of the expression that is being evaluated, and collects notes on its result;
- * - the `Recorder` below adds each read to the inputs of that expression.
+ * - the watcher (`watcher.ts`) keeps track of the expression that is being evaluated, and collects notes on its result;
+ * - the recorder (`recorder.ts`) adds each read to the inputs of that expression.
  */
 import { oncePerObject } from '../../base/data/memo.js';
-import { isRedacted } from '../../base/secrecy/secrecy.js';
-import { isVaultText } from '../../base/secrecy/vault-text.js';
 import { nowhere } from '../../base/source/source.js';
-import type { Node } from '../../formats/yaml/node.js';
 import type { Expression, Raw, Unknown } from '../../formats/jinja/expressions.js';
 import {
   createFileInterpreter,
-  listInputs,
   type FileFailure,
   type Captured,
   type LoopItem,
   type Surroundings,
-  type FileHost,
   type NamedText,
   type ParsedFiles,
   type Use,
 } from '../../formats/jinja/template-files.js';
-import { describeRead } from '../playbooks/describe-read.js';
 import type { Interpreter } from '../plays/trace.js';
 import type { Controller } from '../templates/controller.js';
-import {
-  createPasswordTest,
-  unknownFor,
-  type Converter,
-  type Path,
-} from '../templates/convert-value.js';
+import type { Converter } from '../templates/convert-value.js';
 import { createEvaluator, type Evaluator } from '../templates/evaluator.js';
 import { finderOf } from '../templates/finder.js';
-import { createFrame, type Frame, innermost, addInput } from '../templates/frames.js';
-import type { ResultNote } from '../templates/notes.js';
-import { addOldCoreNote } from '../templates/old-cores.js';
-import { holdsUnlogged } from '../templates/origin.js';
+import { innermost } from '../templates/frames.js';
 import { parsedOf, type ParsedTemplate, findSoleOutput } from '../templates/parse-template.js';
 import type { SecretOptions } from '../templates/read-secret.js';
 import type { TemplateScope } from '../templates/scopes.js';
-import { listOrderNotes } from '../templates/result-order.js';
-import type { Input, Inputs, Segment } from './model.js';
+import type { Segment } from './model.js';
 import { effortOf, type Effort } from './effort.js';
 import { findFactName } from '../templates/fact-keys.js';
+import { createRecorder, type Recorder } from './recorder.js';
+import { createWatcher, type Watcher } from './watcher.js';
 
 /** The functions of an engine that evaluate Jinja work only inside a call of `evaluate`. */
 export interface Engine
@@ -89,21 +76,6 @@ export interface Engine
 }
 
 export type Rendering = readonly Segment[] | FileFailure;
-
-/** The variable, argument or loop that has a template as its value, or as a part of that. */
-interface TemplateOwner {
-  readonly name: string;
-  /** True if any value with this text is a secret, or lies under the name of one. */
-  readonly isSecret: boolean;
-}
-
-/** What the expressions of an action have found beside their results. */
-interface Observed {
-  /** Why a play may get another result, by the text of each note. */
-  readonly notes: Map<string, ResultNote>;
-  /** The names and keys that `leniently` has turned into holes. */
-  readonly excused: Set<string>;
-}
 
 /** Under this name, a template reads the value that `renderText` or `capture` is given. */
 export const givenName = '_given';
@@ -195,157 +167,4 @@ function findOutput(parsed: ParsedTemplate): Expression | undefined {
   if (parsed.obstacle) return undefined;
   const node = findSoleOutput(parsed.template);
   return node && { text: parsed.template.text, node };
-}
-
-interface Watcher extends Required<Pick<FileHost, 'watch' | 'shareLoop'>> {
-  /** Runs the action, and gives what it has found beside its result. */
-  readonly observe: <T>(action: () => T) => Observed & { readonly result: T };
-  /** During the action, a name that nothing sets is a hole, and no error. */
-  readonly leniently: <T>(action: () => T) => T;
-  /** Inside `leniently`, gives the unknown value for such a name, and tells the observer of it. */
-  readonly excuseLeniently: (name: string) => Unknown | undefined;
-}
-
-const readsSecret: Input = { kind: 'secret', name: '', text: '' };
-
-/**
- * `watch` runs one expression of a file with a *frame* of its own on the stack, which is the record of what it reads
- * (`../templates/frames.ts`). `observe` collects the *notes* of all expressions in an action, which say why a real run
- * may get another result.
- */
-function createWatcher(getStack: () => Frame[], { oldCore }: Controller, effort: Effort): Watcher {
-  let observed: Observed | undefined;
-  let isLenient = false;
-  const observe: Watcher['observe'] = (action) => {
-    const outer = observed;
-    const inner: Observed = { notes: new Map(), excused: new Set() };
-    observed = inner;
-    try {
-      return { ...inner, result: action() };
-    } finally {
-      observed = outer;
-    }
-  };
-  /** A loop over `hostvars` often gives the same text in the files of all hosts, so `shareLoop` caches that text. */
-  const renderedLoops = oncePerObject(
-    (_hostvars: object) => new Map<object, Observed & { readonly result: readonly Segment[] }>(),
-  );
-  return {
-    observe,
-    shareLoop(loop, hostvars, render) {
-      const shared = renderedLoops(hostvars).get(loop) ?? observe(render);
-      // A text in which `leniently` has made holes is not cached, since it would fail outside of `leniently`.
-      if (shared.excused.size === 0) renderedLoops(hostvars).set(loop, shared);
-      for (const name of shared.excused) observed?.excused.add(name);
-      for (const [text, note] of shared.notes) observed?.notes.set(text, note);
-      return shared.result;
-    },
-    leniently(action) {
-      const wasLenient = isLenient;
-      isLenient = true;
-      try {
-        return action();
-      } finally {
-        isLenient = wasLenient;
-      }
-    },
-    excuseLeniently(name) {
-      if (!isLenient) return undefined;
-      observed?.excused.add(name);
-      return unknownFor('undefined', 'nothing sets it');
-    },
-    watch(action, node) {
-      effort.expressions++;
-      const stack = getStack();
-      const frame = createFrame();
-      const depth = stack.push(frame) - 1;
-      try {
-        action();
-      } finally {
-        stack.length = depth;
-      }
-      // Only two sorts of notes are passed on: that the result depends on an order which differs between runs, and that
-      // the installed core is older than 2.19 and may give another result.
-      const orderNotes = node ? listOrderNotes(node, frame.notes) : [];
-      const notes =
-        oldCore && frame.readsDiffering ? addOldCoreNote(orderNotes, oldCore) : orderNotes;
-      for (const note of notes) observed?.notes.set(note.text, note);
-      if (frame.isSecret || frame.readsHidden || frame.hasPassword) addInput(frame, readsSecret);
-      return frame.inputs ?? [];
-    },
-  };
-}
-
-/** Records the inputs of the expression that is being evaluated. */
-interface Recorder extends Pick<FileHost, 'inputs' | 'findLastTemplate'> {
-  readonly note: (input: Input | Inputs) => void;
-  /** Notes a value or template of a variable. Only a template comes with a scope. */
-  readonly noteRead: (node: Node, path: Path, scope?: TemplateScope) => void;
-  /** Notes a name that is not set. `listUnread` gives the files that may set it, if there are any. */
-  readonly noteUnset: (input: Input, listUnread: () => Inputs) => void;
-  /** The unknown value for a name that was just missed. Undefined unless a file that was not read may set it. */
-  readonly excuseByUnread: (name: string) => Unknown | undefined;
-  /** The variable whose value is this template, if one was read. */
-  readonly findOwner: (template: string) => TemplateOwner | undefined;
-}
-
-function createRecorder(parts: () => Evaluator['parts'], effort: Effort): Recorder {
-  const currentFrame = (): Frame => innermost(parts().stack);
-  const inputs: Recorder['inputs'] = () => (currentFrame().inputs ??= []);
-  // For the input of each unset name, the function that lists the unread files which may set it.
-  const unreadOfUnset = new WeakMap<Input, () => Inputs>();
-  // The text and scope of the template that each expression has read last. Undefined if it must stay hidden.
-  const lastTemplates = new WeakMap<Frame, readonly [string, TemplateScope] | undefined>();
-  const owners = new Map<string, TemplateOwner>();
-  const isPasswordName = createPasswordTest();
-  return {
-    inputs,
-    note: (input) => inputs().push(input),
-    findOwner: (text) => owners.get(text),
-    noteRead(node, path, scope) {
-      effort.reads++;
-      inputs().push(describeRead(node, path, scope !== undefined));
-      if (scope === undefined || node.kind !== 'string') return;
-      // The value is a template, and is remembered for `findLastTemplate` and `findOwner`.
-      const isHidden = isRedacted(node) || isPasswordName(path) || holdsUnlogged(node);
-      lastTemplates.set(currentFrame(), isHidden ? undefined : [node.value, scope]);
-      // The parser may change the text, such as its line ends.
-      const parsed = parts().parse(node.value);
-      if (parsed.obstacle || owners.get(parsed.template.text)?.isSecret === true) return;
-      owners.set(parsed.template.text, {
-        // A path starts with the variable, or with `hostvars`, the host and the variable.
-        name: String(path[0] === 'hostvars' ? path[2] : path[0]),
-        isSecret: isHidden || path.some((key) => isPasswordName([key])),
-      });
-    },
-    findLastTemplate() {
-      const [text = '', scope] = lastTemplates.get(currentFrame()) ?? [];
-      const { parse, lookUp, stack } = parts();
-      const parsed = parse(text);
-      if (scope === undefined || parsed.obstacle) return undefined;
-      return {
-        ...parsed.template,
-        lookUp: (name) => lookUp(scope, name),
-        finder: finderOf(stack, scope),
-      };
-    },
-    noteUnset(input, listUnread) {
-      unreadOfUnset.set(input, listUnread);
-      inputs().push(input);
-    },
-    excuseByUnread(name) {
-      const isMissed = (input: Input | Inputs): input is Input =>
-        'kind' in input && input.kind === 'unset' && input.name === name;
-      // Mostly the expression itself has missed the name, so the far longer inputs of its variables come second.
-      const missed = inputs().findLast(isMissed) ?? listInputs(inputs()).findLast(isMissed);
-      const unread = missed && unreadOfUnset.get(missed)?.();
-      if (!unread?.length) return undefined;
-      const isSecret = listInputs(unread).some(({ text }) => isVaultText(text));
-      inputs().push(unread, isSecret ? [{ kind: 'secret', name, text: '' }] : []);
-      return unknownFor(
-        isSecret ? 'encrypted' : 'undefined',
-        'a file that was not read may set it',
-      );
-    },
-  };
 }

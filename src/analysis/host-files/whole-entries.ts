@@ -79,6 +79,7 @@ export function listBrokenIn(
       return step.run.interpreter.sharing.apart(() => listBrokenOf(search, step, host));
     // The value is `hostvars` itself. One broken host is enough to name, and the others would only use up the limit.
     for (const ofHost of entry.listKnownValues?.() ?? []) {
+      // The cast is safe, since `listBrokenIn` ignores all that is no dict.
       const broken = listBrokenIn(task, ofHost as Value);
       if (broken.length > 0) return broken;
     }
@@ -116,6 +117,7 @@ function listBrokenOf(search: EntrySearch, step: Step, host: string): readonly B
     const node = nodeOf(readOfHost({ step }, host, name));
     return node ? listTemplates(node, ['hostvars', host, name]) : [];
   });
+  // The templates are evaluated in the scope of the host's entry in `hostvars`, as read from this step.
   const reader = createScopes(engine, () => undefined).open(viewpoint);
   const scope = engine.scopeInHostvars(host, reader);
   const broken = templates.slice(0, search.templatesLeft).flatMap((template) => {

@@ -90,11 +90,13 @@ export function listLookedUp(node: NodeOf<'call'>): readonly Access[] {
     root: 'lookup',
     steps: [
       {
+        // A name with a template in its string, as in `'{{ app }}_port'`, is computed.
         ...(holdsTemplate(stringOf(term) ?? '') ? { word: undefined, node: term } : stepOf(term)),
         ...(isAllowed && { allowedBy: 'default' }),
       },
     ],
     operands: [term],
+    // The names share one `default`, which is listed only once.
     fallbacks: index === 0 ? fallbacks : [],
   }));
 }
@@ -168,12 +170,13 @@ interface Extraction {
 export function findExtraction(node: NodeOf<'filter' | 'test'>): Extraction | undefined {
   const isMapped = shortPluginName(node.name) === 'map';
   const filter = isMapped ? stringOf(node.args.positional[0]) : node.name;
-  const [container, keys] = node.args.positional.slice(Number(isMapped));
+  const [container, keys] = node.args.positional.slice(isMapped ? 1 : 0);
   if (shortPluginName(filter ?? '') !== 'extract') return undefined;
   if (container?.type !== 'name' || container.name !== 'hostvars') return undefined;
   return { container, keys, isMapped };
 }
 
+/** Reads `host | extract(hostvars, ['db', 'port'])` as if it were written `hostvars[host].db.port`. */
 function readExtraction(node: NodeOf<'filter' | 'test'>): Access | undefined {
   const { container, keys } = findExtraction(node) ?? {};
   if (container === undefined || keys === undefined) return undefined;

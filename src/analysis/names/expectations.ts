@@ -82,7 +82,8 @@ function classifyAssignment(scope: NameScope, mention: Span): Expectation['kind'
 /** Whether an assertion takes the name for granted, as `that: port > 1` does, and `that: port is defined` does not. */
 export function isAssumedByAssertion({ files }: Project, { guard, span }: NameRead): boolean {
   if (guard.kind !== 'asked' || guard.by !== 'assert') return false;
-  // The whole assertion gives the read its guard. Its conditions are read again alone, to see if they guard it too.
+  // In both examples, the assertion gives the read the guard `asked`. So the condition around the read is parsed again
+  // alone: `port > 1` then has no guard, and `port is defined` has one.
   const { root } = files.parseIf(span.source.path);
   return collectFromNodes(root ? [root] : [], (node, entry) =>
     entry?.key === 'that' ? itemsOf(node) : [],
@@ -99,12 +100,13 @@ export function isAssumedByAssertion({ files }: Project, { guard, span }: NameRe
  */
 export function asksFor(scope: NameScope, run: PlayRun, name: string): boolean {
   const { keep, project } = run.interpreter;
-  // `keep(owner, key, compute)` is a cache.
+  // `keep(owner, key, compute)` is a cache that belongs to the interpreter. This answer is kept for each run of a play.
   return keep(run, `asks for ${name}`, () => {
     const folders = [project.root, ...project.inventoryFolders];
     // A project that keeps its vault out of Git expects the names that start with `vault_`.
     if (name.startsWith('vault_') && mayBeIgnored(project, folders, 'group_vars/all/vault.yml'))
       return true;
+    // All plays have the same reads, so these are kept under one shared owner, for which this function serves.
     const reads = keep(asksFor, name, () => findReads(project, name, scope.sources));
     const runsSoFar = run.state.runs.filter(({ index }) => index <= run.index);
     const assertions = runsSoFar.flatMap(listAssertions);

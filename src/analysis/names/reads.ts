@@ -58,8 +58,9 @@ export function findReads(
     .filter((source) => mayHaveName(source, name))
     .map((source) => readInventory(project, source));
   const reads = [...inInventory, ...inFiles].flatMap((all) => groupByName(all).get(name) ?? []);
-  // A `when` that tests the name is an optional read itself, so without such a read there is no outer guard. The
-  // exception is `'web' in group_names`, which guards `groups.web`.
+  // An *outer guard* is a test in another file, such as `when: port is defined` on the task that renders a template.
+  // That test is an `optional` read of the name itself, so the search for one is skipped if there is no such read.
+  // The exception is `'web' in group_names`, which guards `groups.web` without reading `groups`.
   const mayBeTested =
     name === 'groups' ||
     reads.some((read) => [read, ...read.keys].some(({ guard }) => guard.kind === 'optional'));
@@ -134,6 +135,7 @@ function readRendered(source: Source, renderings: readonly Rendering[]): readonl
         : listReadsOfText(codeOfFile(source, options));
     const isBound = (name: string): boolean =>
       alike.some(({ bound }) => bound.some((names) => names.has(name)));
+    // `hostvars.db1.port` reads the variable even if an including template has its own `port`.
     return reads.filter(({ name, through }) => through === 'hostvars' || !isBound(name));
   });
 }

@@ -143,11 +143,13 @@ function computeContainer(
     evaluator: { parts: tools },
     written,
   } = progress;
+  // The action below sets `container`. Without the cast, TypeScript would take it to be undefined ever after.
   let container = undefined as Container | undefined;
   const outermost = tools.finish(written, () => {
     // `force` evaluates a template, but not the templates inside the list or map that it gives.
     const value = tools.interpreter.force(raw);
     container = openContainer(value);
+    // A list or map must not be completed, since its parts are computed one by one. Any other value is the result.
     return container ? null : value;
   });
   if (container === undefined || progress.findUnknown(outermost))
@@ -178,7 +180,8 @@ function toNode(
   progress.unknown ??= unknown;
   if (unknown !== undefined || result.kind !== 'value') return undecidedAt(progress.written);
   const origin = originOf(progress, result, outer);
-  // `withOrigin` also marks all that lies inside the value, and `withOwnOrigin` only the value itself.
+  // Inputs and secrecy must be found from any key of the value, so `withOrigin` marks all that lies inside it. Notes
+  // alone go only on the value itself (`withOwnOrigin`), and only if it is a part of a list or map.
   if (origin.inputs !== undefined || origin.readsHidden) return withOrigin(result.value, origin);
   return outer ? withOwnOrigin(result.value, origin) : result.value;
 }

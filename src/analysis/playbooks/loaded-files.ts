@@ -88,6 +88,7 @@ function findNamedFiles(project: Project): readonly FileReference[] {
   const scopes = project.plays.flatMap((play) => listDistinctScopes(project, [play]));
   const ofIncludeVars = [...groupedBy(scopes, keyOfFiles).values()].flatMap((scopesWithSameFiles) =>
     listIncludeTasks(project, scopesWithSameFiles[0]).flatMap((task) =>
+      // For a name such as `{{ item }}`, `listSpellings` gives the strings in the task's loop and `vars`.
       listSpellings(nameOfFile(task), task).map((text): FileReference => ({
         how: 'include_vars',
         span: task.node,

@@ -56,7 +56,11 @@ export function playReader(
     const hasCollections =
       system.kindOf(join(folder.path, 'collections', 'ansible_collections')) === 'folder';
     // Reading a playbook of a collection makes that the *default collection*, in which Ansible first looks for roles.
-    // `atLoad` is the default when a play is read, and `atEnd` when all plays have been read.
+    // `atLoad` is the default when a play is read, and `atEnd` when all plays have been read:
+    //
+    //     - hosts: web                        # `atLoad` is undefined, and `atEnd` is `acme.db`
+    //     - import_playbook: acme.db.setup
+    //     - hosts: db                         # both are `acme.db`
     const enclosing = findCollectionAround(system, folder, path);
     const run = {
       atLoad: enclosing,
@@ -88,6 +92,8 @@ function importReader(
   folderOf: FolderOpener,
 ): (path: string, importVars: readonly MapNode[], run: RunCollections) => ReadPlays {
   const { system } = files;
+  // The plays depend on the file, on `importVars` and on `run`. The folder stands for `run` in the key, since
+  // `folderOf` gives one object for each combination of a folder and a run.
   const cache = new Map<PlaybookFolder, Map<string, ReadPlays>>();
   // The playbooks that are being read, from the outermost to the current one.
   const importing = new Set<string>();

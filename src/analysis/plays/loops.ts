@@ -79,7 +79,9 @@ export function listPasses<Item>(
     new Map(listLoopNames(step.task).map((name) => [name, valueOf(name)]));
   const bindItemAt = (items: readonly Item[], index: number): Pass<Item>['locals'] =>
     bindLoopNames((name) => {
+      // The cast is safe, since both callers pass an index within `items`.
       if (name === itemName) return items[index] as Item;
+      // The other names are that of `index_var`, and `ansible_loop`.
       return name === indexName ? reader.scalar(BigInt(index)) : describeLoop(reader, items, index);
     });
   // The single pass that stands for all items of a loop that is not known.
@@ -103,12 +105,11 @@ export function listPasses<Item>(
   const listed = reader.listItems(
     loop.key === 'loop' ? undefined : shortPluginName(loop.key.slice('with_'.length)),
   );
+  if (listed === undefined) return [passForAllItems()];
+  if (listed.length > reader.maxItems) return [{ ...passForAllItems(), limit: reader.maxItems }];
   // Beside the item, a loop may set `index_var` and `ansible_loop`. An item that is flattened would shift those.
   const exposesPosition = listLoopNames(step.task).length > 1;
-  if (listed !== undefined && listed.length > reader.maxItems)
-    return [{ ...passForAllItems(), limit: reader.maxItems }];
-  if (listed === undefined || (exposesPosition && listed.some(({ mayBeList }) => mayBeList)))
-    return [passForAllItems()];
+  if (exposesPosition && listed.some(({ mayBeList }) => mayBeList)) return [passForAllItems()];
   const items = listed.map(({ item }) => item);
   return listed.map(({ mayBeList }, index) => ({
     index,
@@ -168,7 +169,8 @@ export function listIterations(step: TaskStep, taskVariables: Variables): readon
   const loop = findLoop(step.task);
   if (loop === undefined) return withoutLoop;
   const { value: written } = loop;
-  // Ansible evaluates the loop before it gives `ansible_host` its default.
+  // Ansible evaluates the loop before it gives `ansible_host` its default, so if nothing sets that name, it counts as
+  // unknown here. `overlay` puts a lookup in front of the variables, to which undefined leaves the answer.
   const variables = taskVariables.overlay((name) =>
     name === 'ansible_host' && taskVariables.read(name) === notSet
       ? unknownValue('run-time', loop)

@@ -159,7 +159,8 @@ function searchInventory(
   const kind = findKind(source);
   if (kind !== 'typed' && kind !== 'static' && kind !== 'dynamic') return undefined;
   const definitions = readInventory(project, source)(name);
-  // A map of variables may look like an inventory, because one of its values has the key `hosts`.
+  // A map of variables looks like a static inventory if one of its values has the key `hosts`. So a static one that
+  // does not set the name is left to be searched as plain YAML.
   return definitions.length > 0 || kind !== 'static' ? definitions : undefined;
 }
 
@@ -215,6 +216,7 @@ const rolesByPath = oncePerObject(
  */
 function findRolePart(project: Project, path: string): readonly [string, string] | undefined {
   const { role: apparentRole, isInRoles } = classifyPath(project, path);
+  // Climbs from the folder of the file, until the `home` above a `part` such as `defaults` is a role.
   for (let part = dirname(path); part !== dirname(part); part = dirname(part)) {
     if (part === project.root) break;
     const home = dirname(part);
@@ -250,6 +252,7 @@ const listLoaded = oncePerObject((project: Project) => {
     for (const path of readablePaths)
       if (!isTemplated || hasYamlName(path))
         memo(kinds, path, () => (how === 'vars_files' ? how : 'include_vars'));
+    // There is no gap if a file can be read, or if this name leads to no file but another of the same list does.
     if (readablePaths.length > 0 || (paths.length === 0 && spansWithFile.has(span))) continue;
     const kindIfAbsent = isTemplated ? 'templated' : 'missing-file';
     gaps.push(

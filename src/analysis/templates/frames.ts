@@ -128,7 +128,10 @@ export function inheritOrigin(reader: Frame, { inputs, readsHidden, notes }: Ori
   addInput(reader, inputs);
 }
 
-/** Whether two evaluations pass the same secrecy and notes on to their readers. */
+/**
+ * Whether two evaluations of a template have got the same secrecy and notes from what they read, so that one host can
+ * reuse the `earlier` result of another. `isSecret` is not compared, since a secret frame is never reused.
+ */
 export function hasSameMarks(frame: Frame, earlier: Frame): boolean {
   return (
     frame.hasPassword === earlier.hasPassword &&

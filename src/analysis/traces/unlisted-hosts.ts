@@ -71,6 +71,8 @@ export function listDifferences(
     tag ? [tagGroup(tag.name, ansible)] : [],
   );
   const { mergesMaps } = inventory.readSettings(undefined);
+  // A *layer* is one map of variables, and `foldValue` merges the layers into the value of one variable. The entries
+  // are reversed so that, of several with one name, the difference for that of the last layer comes first.
   return layersOfListed
     .flatMap(({ vars }) => vars.entries)
     .reverse()
@@ -116,8 +118,10 @@ function listAdded(
   // A scope is one role, or the tasks of a play outside its roles.
   return listDistinctScopes(project).flatMap((scope) =>
     listTasks(project, scope, mentionsAddHost).flatMap((task) => {
+      // `add_host: {name: new1, groups: web}` gives two items: one of the kind `host`, and one of the kind `group`.
       const created = mentionsAddHost(task.action) ? readCreated(scope.play, task) : [];
-      // A task that adds a listed host to a group creates no new host.
+      // A task that adds a listed host to a group creates no new host. It may do so if it reads the names of existing
+      // hosts, or if the name that it adds fits a listed one.
       const mayBeListed =
         /inventory_hostname|play_hosts|\bgroups[.[]/.test(textAt(task.node)) ||
         created.some(

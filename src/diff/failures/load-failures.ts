@@ -129,18 +129,21 @@ function isCausedByChange(sides: Both<PlaySide>, { step }: Call, gap: Gap): bool
       findRequirements(current, gap) === undefined
     );
   if (gap.kind !== 'missing-file') return false;
-  // The role exists, but lacks the file that `tasks_from` names. That counts unless the old side lacked it too.
+  // `step` is the place of the call in its play, and `step.use` the use of the role around it. `checkEntryPoint` gives
+  // a gap if that role exists, but lacks the file that `tasks_from` names.
   if (step.use && checkEntryPoint(step).length > 0) {
     const { name, path } = step.use.role;
+    // Another version of an installed role may have the file.
+    const isInGit = current.files.isOwn(path) && !sides.new.isInstalled(path);
+    // It counts unless the old side asked the same role for the same file, and lacked it too.
     const lackedFile = ({ role, args }: RoleUse): boolean =>
       role.name === name &&
       textOf(nodeAt(args, 'tasks_from')) === gap.name &&
       findRoleFiles(old.files, role, 'tasks', args).length === 0;
-    // Another version of an installed role may have the file.
-    const isInGit = current.files.isOwn(path) && !sides.new.isInstalled(path);
     return isInGit && !isTemplated(gap.name) && !listRoleUses(old).some(lackedFile);
   }
-  // An included file of variables or tasks counts, even if the include is new, unless the file may exist outside Git.
+  // A file of `include_vars`, `include_tasks` or `import_tasks` counts even if the include is new, provided that it
+  // is meant to be in Git. A file that Git ignores is not, and `include_vars` may compute the name of an optional one.
   const action = step.task?.action ?? '';
   const isMeantForGit =
     action === 'include_vars'

@@ -124,6 +124,7 @@ export interface PartChange extends Both<Argument | undefined> {
  * difference.
  */
 export function listChangedParts(digests: Digests, calls: Both<Call>): readonly PartChange[] {
+  // A task such as `user: name=ann uid=1000` has no map below the name of its module.
   const usesKeyValueSyntax = [calls.old, calls.new].some(
     ({ step: { task } }) => task && findModule(task.node)?.value.kind !== 'map',
   );
@@ -131,8 +132,9 @@ export function listChangedParts(digests: Digests, calls: Both<Call>): readonly 
     const texts = mapBoth(leaves, digests.ofSegments);
     const types = [leaves.old, leaves.new].map(typeOfLeaf);
     if (types[0] === types[1]) return texts.old === texts.new;
-    // A text equals the boolean that it spells, as `"yes"` does `true`, in an option that takes booleans. It equals the
-    // number that it spells in a keyword, and if either task is written as `key=value`, where every value is a text.
+    // Leaves of different types are equal only if one is a text that Ansible converts, and both are spelled alike:
+    // - `"yes"` equals `true` in an option that takes booleans;
+    // - `"5"` equals `5` in a keyword, and if either task is written as `key=value`, where every value is a text.
     const isTextConverted = types.includes('boolean')
       ? takesBoolean(calls.new, change)
       : usesKeyValueSyntax || change.isKeyword;
@@ -254,7 +256,10 @@ export function hasCondition(
   return conditions.some(({ kind }) => kind === wanted);
 }
 
-/** Whether the newest versions of Ansible refuse a condition of both calls, or of neither. */
+/**
+ * Whether both calls have a `refusal`, or neither. A call has one if a condition gives no boolean, as `when: packages`
+ * does for a list, which ansible-core refuses from 2.19 on.
+ */
 export function areRefusedAlike({ old, new: current }: Both<Call | undefined>): boolean {
   return (old?.refusal === undefined) === (current?.refusal === undefined);
 }

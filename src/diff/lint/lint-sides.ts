@@ -63,8 +63,8 @@ export async function openSideLinter(
   reading: OpenOptions,
 ): Promise<SideLinter> {
   const openedNew = await openSide(sides.new, reading);
-  // The warnings that `diff` has found itself go through `lint` too, so that the comments and the configured levels
-  // that turn off findings apply to them.
+  // The warnings that `diff` has found itself can be turned off like findings, by a comment or a configured level. So
+  // each goes through `lint` as a diagnostic without a message, and is kept if its code and place come out in `warned`.
   const asDiagnostic = ({ code, span }: GateWarning): Diagnostic => diagnostic(code, span, '');
   // Collects the rules that warn on the new side. The old side is first linted with only these, which is faster and
   // usually enough.
@@ -147,7 +147,9 @@ async function openTypedSide(
   const { inventory, environment } = side;
   const { files, path } = inventory;
   const validated = validatePath(files.system, path, everything, { store: files.store() });
-  // If there are disabled hosts, the other sources of the environment have to be merged again, this time with those.
+  // In a mixed environment, Ansible merges the typed inventory with other sources, and the rules get the result as
+  // `merged`. The side's inventory is that result already, but lacks the disabled hosts. If there are any, the sources
+  // are merged again, this time with those hosts.
   const hasDisabledHosts = listLeftOut(validated.loaded.inventory).length > 0;
   const otherSources =
     validated.valid && environment && isMixed(environment) && hasDisabledHosts

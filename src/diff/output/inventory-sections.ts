@@ -47,11 +47,11 @@ const titles: Readonly<Record<Exclude<Subject, 'variable'>, string>> = {
   export: 'Exports',
   upstream: 'Upstreams',
   file: 'Files that cannot be read',
-
   play: 'Plays',
 };
 
 export function listInventorySections({ reviews, isVerbose }: MergedReview): readonly Section[] {
+  // Each inventory has a review. `gather` joins their equal changes, and gives each the names of its `inventories`.
   const hosts = gather(reviews, ({ changes, isOrdinary }) =>
     changes.hosts.map((group) => ({ ...group, noun: isOrdinary ? 'groups' : 'tags' })),
   );
@@ -112,6 +112,7 @@ function describeHostChanges(similar: Group<ChangeHead>, noun: string): Row {
   );
   return row(signs[action], [
     similar.length === 1 ? names : `${names} (${similar.length} hosts)`,
+    // `switched` is set for a host that both sides have, but that only one of them gives to Ansible.
     [switched?.to, switched?.reason].filter(Boolean).join(': '),
     tags.length === 0 ? `no ${noun}` : `${noun} ${tags.join(', ')}`,
     placesOf(first, similar.length > 1),

@@ -15,12 +15,11 @@ import {
   nameModule,
   startsOrStops,
   type ShownTask,
-  splitBy,
   unite,
   type Group,
 } from '../model/review.js';
 import { listLabels, describeNotified, describeWays } from './conditions.js';
-import { keyOfScope, maxAddedRows, type Effect } from './effects.js';
+import { keyOfScope, type Effect } from './effects.js';
 import {
   aside,
   at,
@@ -33,112 +32,17 @@ import {
   type Cell,
   signs,
 } from './page.js';
-import {
-  describeScope,
-  joinScopes,
-  type MergedReview,
-  type WithInventories,
-} from './merged-review.js';
+import { describeScope, joinScopes, type MergedReview } from './merged-review.js';
 import { keepShared } from '../../query/render/describe-conditions.js';
 import { nameSome } from '../../base/text/some-names.js';
-
-type Task = WithInventories<ShownTask>;
-
-/** One task with one result. It joins the `uses` of the task, which differ in hosts, playbooks or conditions. */
-type JoinedTask = Task & {
-  readonly uses: Group<Task>;
-  /** Set if the task starts to run here because it has moved: the entry that says where it stops. */
-  readonly movedFrom?: JoinedTask | undefined;
-};
+import { groupTasks, type JoinedTask, type Task } from './group-tasks.js';
 
 /** A single line of arguments up to this length stands beside the name of its task. */
 const maxInline = 100;
 
 /** An `Effect` is the rows of one entry, with the hosts and causes by which the page arranges the entries. */
 export function listTaskEffects(merged: MergedReview, tasks: readonly Task[]): readonly Effect[] {
-  // With `-v`, each task is its own key, and so gets an entry of its own.
-  const byCause = splitBy(pairMoves(joinUses(tasks)), (task) =>
-    merged.isVerbose ? task : keyOfCause(task),
-  );
-  let room = maxAddedRows;
-  const groups = byCause.flatMap((group): readonly Group<JoinedTask>[] => {
-    // The tasks of a newly written role each get an entry, as long as there is room for them.
-    const size = group.reduce((sum, { lines }) => sum + 1 + lines.length, 0);
-    if (size > room || !isNewlyWritten(group[0])) return [group];
-    room -= size;
-    return group.map((task) => [task]);
-  });
-  return groups.map((group) => toEffect(merged, group));
-}
-
-function isNewlyWritten({ status, isEdited, movedFrom }: JoinedTask): boolean {
-  return status === 'added' && isEdited && movedFrom === undefined;
-}
-
-function joinUses(tasks: readonly Task[]): readonly JoinedTask[] {
-  const byResult = splitBy(tasks, (task) => {
-    const { place, status, kind, name, lines, reason, standIn, onlyWith } = task;
-    const subject = [place.text, kind, nameModule(task), name];
-    return JSON.stringify([subject, status, lines, reason, standIn === undefined, onlyWith]);
-  });
-  return byResult.map((uses) => ({
-    ...uses[0],
-    ...joinScopes(uses),
-    uses,
-    playbooks: unite(uses, ({ playbooks }) => playbooks),
-    isOfRole: uses.every(({ isOfRole }) => isOfRole),
-  }));
-}
-
-/**
- * A task that stops on some hosts or in some playbook, and starts with the same text elsewhere, has moved. Only the
- * start is kept.
- */
-function pairMoves(tasks: readonly JoinedTask[]): readonly JoinedTask[] {
-  const identify = (task: JoinedTask): string | undefined =>
-    startsOrStops(task) && task.textDigest !== undefined
-      ? JSON.stringify([task.textDigest, task.inventories, task.name, task.role, task.lines])
-      : undefined;
-  const stoppedByStarted = new Map<JoinedTask, JoinedTask>();
-  for (const alike of splitBy(tasks, identify)) {
-    const stopping = alike.filter(({ status }) => status === 'no longer run');
-    const starting = alike.filter(({ status }) => status === 'added');
-    if (starting.length !== stopping.length) continue;
-    for (const [index, task] of starting.entries()) {
-      const stopped = stopping[index];
-      if (stopped && keyOfHostsAndPlaybooks(stopped) !== keyOfHostsAndPlaybooks(task))
-        stoppedByStarted.set(task, stopped);
-    }
-  }
-  const movedAway = new Set(stoppedByStarted.values());
-  return tasks
-    .filter((task) => !movedAway.has(task))
-    .map((task) => ({ ...task, movedFrom: stoppedByStarted.get(task) }));
-}
-
-/** Equal for tasks that run on the same hosts (their *scope*) in the same playbooks. */
-function keyOfHostsAndPlaybooks(task: JoinedTask): string {
-  return keyOfScope(task) + task.playbooks.join();
-}
-
-/** Equal for the tasks that share an entry. A task that needs an entry of its own is its own key. */
-function keyOfCause(task: JoinedTask): unknown {
-  const { status, role, lines, kind, movedFrom } = task;
-  const inheritedCondition = startsOrStops(task) ? task.inheritedCondition : undefined;
-  const key = (...parts: readonly unknown[]): string =>
-    JSON.stringify([status, keyOfScope(task), parts]);
-  // Tasks that have moved together.
-  if (movedFrom) return key(role, keyOfHostsAndPlaybooks(movedFrom), task.playbooks);
-  // Unedited tasks that may change for the same reason.
-  if (status === 'may change' && lines.length === 0 && !task.isEdited) return key(task.reason);
-  // Plays with the same changed keywords.
-  if (kind === 'play' && lines.length > 0) return JSON.stringify([status, lines]);
-  // Tasks below the same edited `when`.
-  if (inheritedCondition !== undefined) return key(role, inheritedCondition);
-  // `isOfRole` says that the task starts or stops with its whole role, or only inherits a changed keyword. The tasks of
-  // a role then share an entry, and so do the tasks that inherit the same change.
-  if (!task.isOfRole || kind === 'play') return task;
-  return startsOrStops(task) ? JSON.stringify([status, role, isNewlyWritten(task)]) : key(lines);
+  return groupTasks(merged, tasks).map((group) => toEffect(merged, group));
 }
 
 function toEffect(merged: MergedReview, group: Group<JoinedTask>): Effect {
@@ -156,6 +60,7 @@ function toEffect(merged: MergedReview, group: Group<JoinedTask>): Effect {
       group.flatMap(({ uses }) => uses),
       ({ causes }) => causes,
     ),
+    // Several tasks that come or go with their role (`isOfRole`) do not count as edited.
     isEdited: first.isEdited && (isSingle || !first.isOfRole),
     // Effects with the same origin are results of one task on different hosts, which the page may fold.
     ...(isSingle && { origin: first.status + first.place.text }),

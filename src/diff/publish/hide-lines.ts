@@ -68,14 +68,16 @@ export function createLinePrinter(
     const { text: withoutValues, hidden } = hideValues(fileLine, shows[key]);
     // `hideCopies` redacts each copy of a plain text that the change replaces with a secret, or the reverse.
     const text = hideCopies[key](withoutValues);
-    // On a side that may have a secret in plain text, a line is hidden unless one of these clears it: it has no word,
-    // the other side has the same line apart from its values, it only lacks an undefined value, or the other side lacks
-    // none of its words that may be a secret.
+    // A line is harmless if its side has no secret in plain text, if it has no word, if the other side has the same
+    // line apart from its values, or if it only lacks an undefined value.
+    const isHarmless =
+      !redactedSides.has(key) ||
+      !/\w/.test(fileLine.text) ||
+      other.outlines().has(outlineOf(fileLine)) ||
+      onlyLacksValue(fileLine, other);
+    // `losesSecret` looks for a word such as `1234`, which may be a secret and which the other side does not show.
     const mayBeSecret =
-      redactedSides.has(key) &&
-      /\w/.test(fileLine.text) &&
-      !other.outlines().has(outlineOf(fileLine)) &&
-      !onlyLacksValue(fileLine, other) &&
+      !isHarmless &&
       losesSecret(withoutValues.replaceAll(redacted, ''), shownWords[otherOf(key)]());
     if (mayBeSecret || text !== withoutValues) noteHidden(key);
     if (mayBeSecret) return { key, text: redacted, hidden };
@@ -191,8 +193,10 @@ function textOfPiece({ text, segment, secrets }: Piece, hidden: readonly Value[]
 }
 
 /**
- * Returns the test for whether a value may be shown on the side `key`. A value is hidden if it reads a secret. A side
- * that may have the plain text of a secret also hides the values whose inputs the `other` side does not read.
+ * Returns the test for whether a value may be shown on the side `key`. A value is hidden if one of its inputs:
+ * - is a secret;
+ * - has a copy of a plain text that is a secret on the other side, so that `hideCopies` changes it;
+ * - is not read by the `other` side, while this side may have the plain text of a secret.
  */
 export function createValueTest(other: FileSide, key: SideKey, hiding: HidingRules): ValueTest {
   const isHidden = (input: Input): boolean =>

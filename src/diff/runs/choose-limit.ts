@@ -50,7 +50,8 @@ export function chooseLimit(
   const stopsOfPlays = stops.filter(({ kind }) => kind !== 'components');
   const runs = listPlayRuns(stopsOfPlays);
   // A play on `localhost` may prepare values and files for later plays. If one comes before the last affected play, the
-  // limit must have `localhost` too.
+  // limit must have `localhost` too. So with plays on `localhost`, `web` and `db`, a change of `web1` gets
+  // `web1,localhost`. If `localhost` is affected itself, any play on it counts, so the position lies past the end.
   const lastAffected = affected.includes('localhost')
     ? runs.length
     : runs.findLastIndex((run) => runsOnAny(run, limitHosts));
@@ -74,6 +75,7 @@ function isLocal(run: PlayRun): boolean {
 
 /** The smallest group that has all these hosts. */
 function findGroup(inventory: ReturnType<typeof readInventory>, hosts: readonly string[]): string {
+  // A group has all the hosts if adding them does not make it larger.
   const fitting = [...inventory.groups.keys()]
     .map((name) => ({ name, members: inventory.membersOf(name) }))
     .filter(

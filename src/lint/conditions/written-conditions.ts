@@ -42,6 +42,7 @@ export const listTaskSources = oncePerObject((project: Project): readonly Source
       (!isOfOtherProject(dirname(path)) || findLoadedUse(project, path)) &&
       !liesIn(project, path, 'files', 'templates'),
   );
+  // `readIf` gives a file only if its text passes the test. Plays and tasks are lists, but `meta/main.yml` is a map.
   return [...new Set(paths.map(files.realPath))].flatMap(
     (path) => files.readIf(path, (text) => startsWithItem(text) || isOfRole(project, path)) ?? [],
   );
@@ -131,7 +132,8 @@ function mayHaveCondition(text: string): boolean {
 function listInTasks(root: Node, { play, tasks }: WrittenTasks): readonly Conditions[] {
   const outer = play ? [play] : [];
   const roles = play ? nodeAt(play, 'roles') : nodeAt(root, 'dependencies');
-  // Maps each task, block and role entry to the blocks around it.
+  // Maps each task, block and role entry to the blocks around it. Blocks are known only through their tasks: a task in
+  // the blocks A and B gives A → [], B → [A] and itself → [A, B].
   const blocksOf = new Map<Node, readonly Node[]>(itemsOf(roles).map((entry) => [entry, []]));
   for (const { blocks, node } of tasks)
     for (const [index, owner] of [...blocks, node].entries())

@@ -55,6 +55,7 @@ export function testsExistence(jinja: string): boolean {
 /** The place of the name of a file or role within a value or task, or the whole span if it is not written that way. */
 export function spanOfName(span: Span, name: string): Span {
   const text = textAt(span);
+  // Whether the name at this index is no part of a longer one, as `app.conf` is of `myapp.conf`.
   const isWhole = (index: number): boolean =>
     !/[\w./-]/.test(text.charAt(index - 1) + text.charAt(index + name.length));
   // In an `include_role` or `import_role` task, skips a first line `name: …`. This title may have the name too.
@@ -98,6 +99,7 @@ export function listCandidates(
 /** The folders in which Ansible looks for a name: those of the role and the file that have it, and those of the playbooks. */
 export function listSearchedFolders(project: Project, named: NamedFile): readonly string[] {
   const { home = [] } = classifyPath(project, named.span.source.path);
+  // For an empty name, the candidates are the searched folders themselves.
   return listCandidates(project, { ...named, name: '' }, [home, listFolders(project)].flat());
 }
 
@@ -152,7 +154,8 @@ function isOfUnrelatedRole(project: Project, path: string, file: string): boolea
   const isPlaybook = project.plays.some(({ node }) => isNamingFile(node.source.path));
   // Nothing is known to load the file, so any role may.
   if (roleOfFile === undefined && includingScopes.length === 0 && !isPlaybook) return false;
-  // Ansible searches the roles that have or include the file, and all roles that lead to those.
+  // Ansible searches the roles that have or include the file, and all roles that lead to those. `listOuterRoles` finds
+  // the callers by following the plays, and `listNamingRoles` by their text.
   const searchedRoles = [
     roleOfFile ?? [],
     includingScopes.flatMap(({ use }) => use?.role.path ?? []),

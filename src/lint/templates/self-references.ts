@@ -66,6 +66,8 @@ export function findSelfReferences(files: LintedFiles, hosts: LintedHosts): read
 /** Whether a value reads its own variable. `db.url` may read `db.host`, so a read of another key does not count. */
 function refersToItself({ key, value }: Entry): boolean {
   // For `db: {url: "{{ db.host }}"}`, the template stands at the `path` [url], and reads the `keys` [host] of `db`.
+  // These part ways, so that read does not count. It would if either list began with the other, as for `{{ db.url }}`
+  // and for `{{ db }}`, which has no keys.
   return listNeeded(value).some(
     ({ name, keys, path }) =>
       name === key && keys.slice(0, path.length).every((step, at) => step.key === String(path[at])),
@@ -139,21 +141,22 @@ function listWinningInPlays(project: Project, linted: LintedHosts): readonly Ent
   const anyReadsItself =
     listVarsOfPlays(project).some(({ vars }) => listSelfReading(vars).length > 0) ||
     listDistinctScopes(project).some((scope) => listInTaskVars(scope).length > 0);
+  // Most projects have no such variable, and then need no views.
+  if (!anyReadsItself) return [];
   const winners = new Set<Entry>();
   // A view is a role in a play, or the play's own tasks. `certain` are the hosts to which the play certainly applies.
   // `below` and `above` are its maps of variables that rank below and above the inventory. A map with a `condition`
   // only may apply, and one with a `gap` could not be read.
-  for (const view of anyReadsItself ? scopeViewer(project, linted)() : []) {
+  for (const view of scopeViewer(project, linted)()) {
     if (view.certain.length === 0) continue;
     const maps = [...view.below, ...view.above];
     // Finds the highest map that sets a name, or that was not read. Some versions of Ansible apply the `vars` of a role
     // entry a second time, and that conditional copy of `candidate` does not count against it.
     const findHighestMap = (name: string, candidate?: PlayLayer): PlayLayer | undefined =>
-      maps.findLast(
-        (other) =>
-          (other.vars !== candidate?.vars || other.condition === undefined) &&
-          (other.gap !== undefined || findEntry(other.vars, name)),
-      );
+      maps.findLast((other) => {
+        const isCopy = other.vars === candidate?.vars && other.condition !== undefined;
+        return !isCopy && (other.gap !== undefined || findEntry(other.vars, name));
+      });
     const inventoryLacks = ({ layers }: HostLayers, name: string): boolean =>
       !layers.some(({ isUnread }) => isUnread) && findDecidingLayer(layers, name) === undefined;
     // The defaults of a role win only on a host for which the inventory sets no value.

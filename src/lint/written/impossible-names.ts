@@ -20,6 +20,7 @@ import { listSections, type Section, writtenValue, listLines } from './inventory
 import { plain } from '../finding.js';
 
 export function findImpossibleNames({ scanned }: LintedFiles): readonly Foldable[] {
+  // A YAML file with the key `plugin` configures an inventory plugin, and lists no hosts.
   const inventories = scanned.filter(
     ({ content, root }) => content === 'ini' || !root.children.some(({ key }) => key === 'plugin'),
   );
@@ -124,7 +125,7 @@ function reportJoined(
   );
 }
 
-/** `text` is a host's name with an equals sign in it. */
+/** `text` is a host's name with an equals sign in it: `port=80`, or with the host that was meant, `web1 port=80`. */
 function reportAssignment(place: Span, text: string, group: string, isIni: boolean): Diagnostic {
   const words = (text.split('=', 1)[0] ?? '').trim().split(/\s+/);
   const variable = words.at(-1) ?? '';
@@ -138,9 +139,10 @@ function reportAssignment(place: Span, text: string, group: string, isIni: boole
       ? `write it on the line of its host, as \`HOST ${variable}=…\`, or move it below \`[${group === 'ungrouped' ? 'all' : group}:vars]\``
       : `write \`${host} ${variable}=…\` with an ordinary space, and without quotes around both`;
   const help = isIni ? inIni : `write \`${host ?? 'HOST'}: {${variable}: …}\``;
-  const value = { ...place, start: place.start + textAt(place).indexOf('=') + 1 };
   const finding = report(place, message, help);
-  return value.start > place.start ? hideSecret(finding, text, value) : finding;
+  const equalsAt = textAt(place).indexOf('=');
+  if (equalsAt < 0) return finding;
+  return hideSecret(finding, text, { ...place, start: place.start + equalsAt + 1 });
 }
 
 function report(place: Span, message: string, help: string): Diagnostic {

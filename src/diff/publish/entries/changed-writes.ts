@@ -69,11 +69,13 @@ export function describeWrites(
   const findWriters = indexWriters(sides, differences);
   const shownFailures = new Set<Failure>();
   const entries = new Map<string, FileChange & Record<'hosts' | 'causes', string[]>>();
+  // For each entry, its hosts so far, grouped by the edits that reach them. It only serves `maxSearchedHosts`.
   const hostsByEdits = oncePerObject((_entry: FileChange) => new Map<string, string[]>());
   for (const pair of pairs) {
     const { host, writes } = pair;
     const description = describe(pair);
     if (description === undefined) continue;
+    // The new write, or the old one if the file is no longer written.
     const write = latestOf(writes);
     const { span, source, notifies } = write;
     // The changed calls that write this file. They have its failures and its causes.
@@ -81,7 +83,8 @@ export function describeWrites(
     const failures =
       description.status === 'fails' ? writers.flatMap(({ failure }) => failure ?? []) : [];
     for (const failure of failures) shownFailures.add(failure);
-    // A file that is new for this host may come from a task that has always failed.
+    // A file that is new for this host may come from a task that has always failed, as when a host joins a play whose
+    // template is broken. `isOld` says that the old side failed in the same way, perhaps on other hosts.
     const failedBefore =
       !writes.old && failures.length > 0 && failures.every((failure) => failure.isOld?.());
     // An entry shows one failure, preferably one that the change has caused.

@@ -49,7 +49,10 @@ export function followCauses(
   // A cause that the comparison has not followed to its end counts as one that makes a difference.
   const differingCauses =
     findUnfollowed(compared, origins) | unionOf(compared.differences.map(({ causes }) => causes));
-  /** The hosts and tasks that any of these causes reaches. */
+  /**
+   * The hosts and tasks that any of these causes reaches. A cause may count for only some hosts, as an edit in
+   * `host_vars` does, and `origins.ofHost` gives those that count for one host.
+   */
   const visitsOf = (causes: Causes): Both<readonly Visit[]> =>
     mapBoth(compared.reached, (byStep, key) =>
       [...byStep.keys()].flatMap((step) => {
@@ -121,13 +124,15 @@ function followVariable(
   const finding = judgeVisits(allVisits);
   /** Whether a task that runs may get the value from an edited file. */
   const mayGetEditedValue = (['new', 'old'] as const).some((key) => {
+    // Whether a value, or a part of it, is written in an edited file.
     const isEdited: (node: Node) => boolean = oncePerObject(
       (node: Node) =>
         editedPaths.has(realPathOn(sides[key], node.source.path)) || listParts(node).some(isEdited),
     );
     return visits[key].filter(isRunAt).some(({ step, host }, index) => {
       const values = index < maxAskedReaders ? listPossibleValues({ step, host }, name) : undefined;
-      // A value that is not known may be the edited one.
+      // Without `values`, the value is not known, and may be the edited one. An undefined `node` says that the variable
+      // may be unset, which may be due to the edit too.
       return values?.some((node) => node === undefined || isEdited(node)) ?? true;
     });
   });

@@ -102,8 +102,8 @@ function listPairedSteps({
     const callsByHost = once(() => indexFirstCalls(catalogs, steps, hosts, mayEvaluate));
     return { rows: { old: row, new: row }, steps, callsByHost };
   });
-  // Only a pair whose two rows are both one-sided shows a task that has moved. Otherwise a host has only changed from
-  // one play to another.
+  // A task that has moved leaves its old row without a new side, and comes into a row without an old side. If either
+  // row has both sides, the tasks have stayed, and a host has only changed from one play to another.
   const pairs = displaced.filter((pair) => !rows[pair.old.row]?.new && !rows[pair.new.row]?.old);
   const inOtherRows = splitBy(pairs, (pair) => `${pair.old.row} ${pair.new.row}`).map(
     (group): PairedStep => {
@@ -132,6 +132,7 @@ function indexFirstCalls(
   for (const host of hosts) {
     const findCall = (key: SideKey): Call | undefined =>
       listCallsAt(catalogs[key], { kind: 'step', step: steps[key] }, host)[0];
+    // `mayEvaluate` is false once the limit on the work is reached.
     const old = mayEvaluate(steps.new, host) && findCall('old');
     const current = old && findCall('new');
     if (old && current) byHost.set(host, { old, new: current });
@@ -145,6 +146,7 @@ interface Passing {
   readonly passed: PairedStep;
 }
 
+/** Whether two steps are in one order on the old side, and in the opposite order on the new side. */
 function haveSwapped({ rows: left }: PairedStep, { rows: right }: PairedStep): boolean {
   return (left.old - right.old) * (left.new - right.new) < 0;
 }
@@ -158,6 +160,7 @@ function findPassing(
   const staying = longestIncreasingSubsequence(
     tasks.map(({ rows }, index) => rows.old * tasks.length + index),
   );
+  // The tasks that have got a `Passing` so far.
   const moved = new Set<PairedStep>();
   return tasks.flatMap((task, index): Passing | [] => {
     if (staying.has(index) || alreadyReported.has(task.steps.new) || task.callsByHost().size === 0)
@@ -234,7 +237,8 @@ function compareBatches({ steps, callsByHost }: PairedStep): FoundMove | [] {
   const batches = mapBoth(steps, listBatches);
   const isInBoth = (host: string): boolean => batches.old.has(host) && batches.new.has(host);
   const order = mapBoth(batches, (byHost) => [...byHost.keys()].filter(isInBoth));
-  // The first position at which the old and the new order have hosts of different batches.
+  // The first position at which the old and the new order have hosts of different batches, both by their new numbers.
+  // With `serial: 2`, `a b c d` → `b a c d` has none, and `a b c d` → `a c b d` has one at `c`.
   const start = order.new.findIndex(
     (host, index) => batches.new.get(host) !== batches.new.get(itemAt(order.old, index)),
   );

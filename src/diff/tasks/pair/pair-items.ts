@@ -51,8 +51,9 @@ export function pairItems(
   if (editedPairs.length === 0) return pairs;
   // Maps each paired call to its counterpart, in both directions.
   const partners = new Map<PlacedCall, PlacedCall>();
-  const join = (pair: Both<PlacedCall>): void =>
-    void partners.set(pair.old, pair.new).set(pair.new, pair.old);
+  const join = (pair: Both<PlacedCall>): void => {
+    partners.set(pair.old, pair.new).set(pair.new, pair.old);
+  };
   paired.forEach(join);
   const byTask = mapBoth(calls, (list) => groupedBy(list, taskOf));
   const fellows = new Map<PlacedCall, Call>();
@@ -64,14 +65,16 @@ export function pairItems(
       firstPair,
       (placed, key) => byTask[key].get(taskOf(placed)) ?? [],
     );
+    // The pairs of this task that differ are dissolved. Its unpaired items are then paired anew: by the subject, such
+    // as `dest`; by the item; and by the other arguments.
     for (const placed of pairsOfTask.flatMap(listPresent)) partners.delete(placed);
-    // The pairs of this task are made anew: by the subject, such as `dest`; by the item; and by the other arguments.
     const listUnpaired = (): Items =>
       mapBoth(allItems, (items) => items.filter((placed) => !partners.has(placed)));
     for (const nameOf of [subjectOf, ({ item }: Call) => item])
       pairByName(comparer.digests, listUnpaired(), nameOf).forEach(join);
-    // The first turn pairs the items whose arguments are all equal, and that differ only in what a run decides. With
-    // these out of the way, fewer arguments count as kept, and the second turn pairs the edited items.
+    // Two turns are needed if one item has the same arguments on both sides, and differs only in what a run decides.
+    // That item makes every argument count as kept, so the first turn pairs only it. Among the rest, as in the example
+    // above, only the owner is kept, and the second turn pairs them by that.
     for (let turn = 0; turn < 2; turn++)
       pairByArguments(comparer.digests, listUnpaired(), allItems).forEach(join);
     const unpaired = listUnpaired();
@@ -160,6 +163,8 @@ function pairByArguments(
     const before = new Set(items.old.map(({ call }) => valueOf(call, name)));
     return items.new.some(({ call }) => before.has(valueOf(call, name)));
   });
+  // `pairEqualGroups` gives one group for each key that the new items have. It pairs the old and new items with that
+  // key in their order, and leaves the group empty if their numbers differ.
   const groups = pairEqualGroups(items, ({ call }) =>
     JSON.stringify(kept.map((name) => valueOf(call, name))),
   );

@@ -104,6 +104,7 @@ export function findEdits(sides: Both<PlaySide>, request: EditRequest): Edits {
   const spread = createSpread(origins, readers);
   const hosts = new Set<string>();
   const plays = new Map<Play, boolean>();
+  /** Registers a cause that counts only for the hosts that it lists, and notes those hosts as changed. */
   const addForHosts = (origin: Origin): Causes => {
     for (const host of origin.hosts ?? []) hosts.add(host);
     return origins.add(origin);
@@ -130,16 +131,16 @@ export function findEdits(sides: Both<PlaySide>, request: EditRequest): Edits {
     if (changesSetting(sides, file, /^ansible_managed.*/gm))
       spread.addWord('ansible_managed', origins.add(origin));
     else if (file.kind === 'settings' && !reachesAll) continue;
+    // `addFile` files the cause under its path, and under the words for the computed names that may fit it.
     addFile(sides, origins, spread, file);
     for (const play of file.users.filter(isPlay))
       plays.set(play, reachesAll || plays.get(play) === true);
     if (reachesAll) spread.addWord('hostvars', origins.widen(origins.add(origin)));
     // Each of the `users` of a file is a play, or else the inventory or one of its groups and hosts.
-    const isUsedByInventory = !file.users.every(isPlay);
-    if (isUsedByInventory && (reachesAll || file.kind === 'content'))
-      for (const host of file.listHosts())
-        if (reachesAll) reroutedHosts.add(host);
-        else hosts.add(host);
+    if (file.users.every(isPlay)) continue;
+    // The inventory uses the file. `content` is one whose text is read, as by a lookup in `group_vars`.
+    if (reachesAll) for (const host of file.listHosts()) reroutedHosts.add(host);
+    else if (file.kind === 'content') for (const host of file.listHosts()) hosts.add(host);
   }
   // Every step of a play reads the word `courseOfRun`, so this cause reaches all tasks of these hosts.
   if (reroutedHosts.size > 0)
