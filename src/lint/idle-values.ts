@@ -41,6 +41,7 @@ export function* findIdleValues(linted: Linted): Generator<RuleFinding | undefin
     if (trace.wins.has(entry)) return 'used';
     const neighbourEffect = neighbourEffects?.get(linted.locationKey(entry));
     if (neighbourEffect === 'used') return 'used';
+    // A map that is not empty is judged by its entries.
     if (hasKeys(entry)) return combineEffects(entriesOf(value).map(effectOf));
     // A YAML alias may carry the value to a place where it wins. `trace.nodes` has all values that a host gets.
     if (trace.nodes.has(value) && hasInlineValue(entry)) return 'used';
@@ -153,7 +154,8 @@ function* findOrderingEntries(
   // The other idle values count as removed already. Each value of a map is then removed on trial, and stays in
   // `neededForKeyOrder` if that would change what a host gets.
   const removed = idleValues.flatMap((value) => (isOfMap(value) ? [] : value.entry));
-  const remove = yield* removerFrom(sequences, new Set(neededForKeyOrder), new Set(removed));
+  const candidates = new Set(neededForKeyOrder);
+  const remove = yield* removerFrom(sequences, candidates, new Set(removed));
   for (const value of ofMaps) {
     // `remove` returns false, and undoes the removal, if a value or the order of keys would change.
     if (remove(value.entry, variableOf(value))) neededForKeyOrder.delete(value.entry);
@@ -226,7 +228,7 @@ function combineEffects(effects: readonly ValueEffect[]): ValueEffect {
   return effects.includes('repeats') ? 'repeats' : 'loses';
 }
 
-/** False for an alias, whose value is written elsewhere. */
+/** False for an alias such as `port: *default`, whose value is written before `end`, the end of the key. */
 function hasInlineValue({ value, end, source }: Entry): boolean {
   return value.source !== source || value.start >= end;
 }

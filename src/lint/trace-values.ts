@@ -43,7 +43,13 @@ export interface ValueUse extends Marks {
 /** One place in a sequence: the entries of a variable at one precedence. Tags with the same `order` give several. */
 export type Rank = readonly Entry[];
 
-/** Traces every value. Yields so that the caller can pause. */
+/**
+ * Traces every value. Yields so that the caller can pause. For the hosts with the tag `web` in the example above:
+ *
+ * 1. They share the sequence 80, 8080. It is judged once, for any host that gets it as it is. `web1` sets `port`
+ *    itself, so without another host, the two values are only noted as overridden by `web1`.
+ * 2. `web1` has the sequence 80, 8080, 8080, which is judged for it alone.
+ */
 export function* traceValues({
   inventory,
   hosts,
@@ -63,6 +69,7 @@ export function* traceValues({
   };
   for (const tag of inventory.tags.values()) markAsNeeded(listAmendedDefaults(tag));
   const isOverridden = overrideTester(inventory);
+  // The keys of the judged sequences. Hosts with further tags have the same key if those tags lack the variable.
   const seenSequences = new Set<string>();
   const layerIds = new Map<MapNode, number>();
   // Hosts with equal tags share one array of them.
@@ -135,6 +142,7 @@ export function* sequencesNamed(
 function byDefinition(
   members: readonly ResolvedHost[],
 ): ReadonlyMap<HostDefinition, readonly ResolvedHost[]> {
+  // `groupedBy` leaves out an item whose key is undefined.
   return groupedBy(members, ({ host: { definition } }) => definition.vars && definition);
 }
 

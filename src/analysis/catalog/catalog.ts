@@ -95,16 +95,18 @@ export function openCatalog(plays: Plays, question: CatalogQuestion): Catalog {
       return { ...renderer, step, host, openScope };
     };
     const listEntries = (step: Step, host: string): readonly Entry[] => {
+      // A step of the kind `task` always has its `task`, which is all that the cast claims.
       if (step.kind === 'task') return listCalls(openJob(step as TaskStep, host), question);
       if (step.kind === 'play') return [makePlayStartCall(openJob(step, host))];
       // The start of a role makes a call only if the role has `argument_specs` to check.
       return findSpec(step) ? checkArguments(openJob(step, host)) : [];
     };
     const callsOf: Catalog['callsOf'] = oncePerObject((step: Step): ByHost<readonly Entry[]> => {
+      // If two playbooks both start by importing `base.yml`, each step of the second has its original in the first.
       const original = originalOf(step);
       // `share` evaluates the step once for all hosts that are alike.
       if (original === step) return interpreter.sharing.share((host) => listEntries(step, host));
-      // An earlier playbook has the same step after the same plays, so its entries only need this step as their place.
+      // The original comes after the same plays, so its entries only need this step as their place.
       const repeat = oncePerObject((entries: readonly Entry[]) =>
         entries.map((entry) => ({ ...entry, step })),
       );
@@ -191,6 +193,7 @@ export function listPlay({ callsOf }: Catalog, run: PlayRun, host: string): Play
       ...(step.kind === 'play' ? [] : callsOf(step)(host)),
     ],
   });
+  // The first step is the start of the play. Its call was left out of the entries above, and has a field of its own.
   const start = steps[0] && callsOf(steps[0])(host).find(isCall);
   return { playbook, name, span: node, start, entries };
 }

@@ -95,10 +95,10 @@ export function listMissed(step: Step, host: string): readonly Unknown[] {
   // Gaps are filed under the `time` of a step, which is its position in the playbook. The steps of a file that is
   // parsed only on demand are not in `run.steps`, and repeat the time of a step that is. Only the latter gets the gaps.
   const isInRunSteps = steps[indexAt(step.run, step.time)] === step;
-  const notedGaps = isInRunSteps
-    ? (interpreter.keep(step.run, listMissed, () => indexGaps(step.run)).get(step.time) ?? [])
-    : [];
-  return notedGaps.flatMap((noted) =>
+  if (!isInRunSteps) return [];
+  // `keep` caches the index for this run. The function `listMissed` only serves as a unique key.
+  const gapsByTime = interpreter.keep(step.run, listMissed, () => indexGaps(step.run));
+  return (gapsByTime.get(step.time) ?? []).flatMap((noted) =>
     mayMeetGap(noted, host) ? toUnknown(noted.gap, noted.step) : [],
   );
 }
@@ -134,7 +134,8 @@ export function mayMeetGap({ gap, step, isMetBy }: GapWrite, host: string): bool
   const withUnsetAsUnknown = variables.overlay((name) =>
     variables.read(name) === notSet ? unknownValue('input', gap.span) : undefined,
   );
-  // The span of a missing role may be its entry in `roles` or `dependencies`, which can have a `when`.
+  // The span of a missing role may be its entry in `roles` or `dependencies`, which can have a `when`. A span
+  // with a `kind` is such a node of YAML, so the cast is safe.
   const roleEntry = gap.isRole === true && 'kind' in gap.span ? (gap.span as Node) : undefined;
   return !listWhens({ scope: step.scope, node: roleEntry }).some(
     (node) => withUnsetAsUnknown.decide(node) === 'no',
@@ -146,9 +147,11 @@ export function mayMeetGap({ gap, step, isMetBy }: GapWrite, host: string): bool
  * since it parses a file only if it needs it.
  */
 export function listBroken(step: Step, host: string): readonly Unknown[] {
-  const isLoading =
-    step.kind === 'task' ? step.task?.action === 'include_vars' : step.kind !== 'end';
-  if (!isLoading || !mayReach(step, host)) return [];
+  // Files are loaded at the start of a play, role or file, and by the task `include_vars`.
+  if (step.kind === 'end' || (step.kind === 'task' && step.task?.action !== 'include_vars'))
+    return [];
+  if (!mayReach(step, host)) return [];
+  // `isAbsentOption` is true for a missing file that an earlier `stat` guards.
   const isReported = (gap: Gap): boolean =>
     gap.kind !== 'encrypted' && !isAbsentOption(gap, step, host);
   const gaps =
@@ -171,7 +174,7 @@ export function checkTasks({ run, path = '', postponed }: Step): readonly Gap[] 
   return isList ? [] : [noteWrongKind(files, root, 'a list of tasks')];
 }
 
-/** The gap of a role that lacks the file which `tasks_from` names. */
+/** The gap of a role that lacks the file which `tasks_from` names. `use` has the role and the arguments of its call. */
 export function checkEntryPoint({ run, use, kind, node }: Step): readonly Gap[] {
   if (kind !== 'role' || use === undefined) return [];
   const { files } = run.project;

@@ -174,23 +174,33 @@ function traceExpression(
         ...origin,
         span,
       }));
-    const variable = source.name;
-    // `groups.web` gives hosts, while `groups` as a whole gives the names of all groups.
-    if (variable === 'groups') return source.keys.length > 0 ? [] : ['open'];
-    // The values of a variable come from the `{% for %}` and `{% set %}` of the same text, or else from the project.
-    // `part` is `key` or `value` for the names in `{% for key, value in … %}`.
-    const bindings = listBindings(parseCode(code).statements, source.node);
-    const traceLocal = (): readonly Finding[] =>
-      bindings.flatMap(({ value, part }) =>
-        traceExpression(search, { ...expression, node: value }, [...part, ...source.keys]),
-      );
-    const findings =
-      bindings.length > 0
-        ? traceOnce(search, source.node, source.keys, traceLocal)
-        : search
-            .findValues(variable, span)
-            .flatMap((value) => (value ? traceValue(search, value, source.keys) : 'open'));
-    // A finding that has a variable already keeps it, so the variable nearest to the written name is reported.
-    return findings.map((finding) => (finding === 'open' ? finding : { variable, ...finding }));
+    return traceVariable(search, expression, source, span);
   });
+}
+
+/** Traces the values of a variable that `expression` reads at `span`. `source.keys` lead to the wanted part of each. */
+function traceVariable(
+  search: NameTrace,
+  expression: Expression,
+  source: Extract<ReturnType<typeof listNameSources>[number], { kind: 'variable' }>,
+  span: Span,
+): readonly Finding[] {
+  const variable = source.name;
+  // `groups.web` gives hosts, while `groups` as a whole gives the names of all groups.
+  if (variable === 'groups') return source.keys.length > 0 ? [] : ['open'];
+  // The values of a variable come from the `{% for %}` and `{% set %}` of the same text, or else from the project.
+  // `part` is `key` or `value` for the names in `{% for key, value in … %}`.
+  const bindings = listBindings(parseCode(expression.code).statements, source.node);
+  const traceLocal = (): readonly Finding[] =>
+    bindings.flatMap(({ value, part }) =>
+      traceExpression(search, { ...expression, node: value }, [...part, ...source.keys]),
+    );
+  const findings =
+    bindings.length > 0
+      ? traceOnce(search, source.node, source.keys, traceLocal)
+      : search
+          .findValues(variable, span)
+          .flatMap((value) => (value ? traceValue(search, value, source.keys) : 'open'));
+  // A finding that has a variable already keeps it, so the variable nearest to the written name is reported.
+  return findings.map((finding) => (finding === 'open' ? finding : { variable, ...finding }));
 }

@@ -69,14 +69,15 @@ function listUnreadFiles(viewpoint: Viewpoint, isTask: boolean): Inputs {
 
 /** The paths of a host's files in `group_vars` and `host_vars` that could not be read. */
 export function listUnreadInInventory(viewpoint: Viewpoint): readonly string[] {
+  // The inventory answers with one text, a path on each line, so that hosts with equal answers can share results.
   return askView(viewpoint, (view) => view.listUnread())
     .split('\n')
     .filter(Boolean);
 }
 
 /**
- * The gaps that a host has come to in this play and the earlier ones. The answer is cached under the number of all
- * gaps, since a file that is parsed later may add one. Hosts that are alike share it.
+ * The gaps that a host has come to in this play and the earlier ones. `keep` caches the answers for this play under the
+ * number of all gaps, since a file that is parsed later may add one. `share` computes one for all hosts that are alike.
  */
 function listMetGaps(run: PlayRun, host: string): readonly Gap[] {
   const { keep, sharing } = run.interpreter;
@@ -84,10 +85,10 @@ function listMetGaps(run: PlayRun, host: string): readonly Gap[] {
   let gapCount = 0;
   for (let index = 0; index <= run.index; index++) gapCount += runs[index]?.gaps.length ?? 0;
   return keep(run.gaps, gapCount, () =>
-    sharing.share((asked) =>
+    sharing.share((anyHost) =>
       // A play may have hundreds of gaps, and each undefined name keeps the list. Only encrypted files give distinct
       // inputs, so one gap stands for all the others.
-      firstOfEach(listOwnGaps({ gaps: listGapsUpTo(run) }, asked), (gap) =>
+      firstOfEach(listOwnGaps({ gaps: listGapsUpTo(run) }, anyHost), (gap) =>
         gap.kind === 'encrypted' ? gap : 'other',
       ),
     ),
@@ -102,7 +103,10 @@ function listUnreadLayers({ step, host }: Viewpoint): readonly Gap[] {
 /** No variable has this name, so asking who may set it gives only the files that cannot be read. */
 const noName = '\0';
 
-/** Whether a run may have the name from elsewhere: from a module or plugin, from a cache, or from a playbook that imports this one. */
+/**
+ * Whether a run may have the name from elsewhere: from a module or plugin, from a cache, or from a playbook that
+ * imports this one.
+ */
 function mayBeSetUnseen({ run, time }: Step, name: string): boolean {
   const { project, flags, keep } = run.interpreter;
   // If the user has named the playbooks and flags, nothing runs before them, and only the cache of facts is left.
@@ -128,6 +132,7 @@ function mayBeSetUnseen({ run, time }: Step, name: string): boolean {
       `returns ${name}`,
       () => listSteps(earlier.steps).find(returnsFacts)?.time ?? Infinity,
     );
+  // A vars plugin may set any name. A task counts if it runs no later than this step, whose position is its `time`.
   return (
     plugins.hasVarsPlugin ||
     run.state.runs.some((earlier) => earlier.index <= run.index && findFirstTime(earlier) <= time)

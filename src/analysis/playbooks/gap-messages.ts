@@ -127,6 +127,7 @@ export function toUnread({
   return gap ?? { kind: isEncrypted === true ? 'encrypted' : 'invalid', name: vars.source.name };
 }
 
+/** Maps each warning of `warnOfGaps` to all gaps of that call, since a diagnostic has no field for them. */
 const gapsOfWarnings = new WeakMap<Diagnostic, readonly Gap[]>();
 
 /** Replaces several warnings from `warnOfGaps` with one that only counts. */

@@ -8,13 +8,14 @@ import { looksLikePlaybook } from '../../ansible/files/file-kind.js';
 import { stringsIn } from './fields.js';
 import { explainKeptOut } from './ignore-files.js';
 import type { PlaybookFolder, Project, Role, RoleUse, Play } from './model.js';
-import { fitsPattern, isTemplated, replaceTemplates, wildcard } from '../jinja/name-pattern.js';
+import { isTemplated, replaceTemplates, wildcard } from '../jinja/name-pattern.js';
 import { inputsOf, type Task } from './tasks.js';
 import { type Gap, type ProjectFiles, noteUnfound } from './project-files.js';
 import type { ResolvedName } from './resolve-name.js';
 import type { Span } from '../../base/source/source.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { liesIn } from '../../ansible/files/path-kind.js';
+import { listFitting, maxCandidates } from './fitting-paths.js';
 
 /** Where a name is written. */
 export interface SearchStart {
@@ -37,8 +38,6 @@ export interface Located {
   /** True if more paths fit the name than are listed. */
   readonly isCut?: boolean | undefined;
 }
-
-const maxCandidates = 1000;
 
 /** For the names that are written in a play itself. */
 export function startOfPlay(project: Project, { folder, node }: Play): SearchStart {
@@ -69,7 +68,8 @@ export function locate(place: SearchStart, subfolder: string, name: string): Loc
   const fitting = (isAbsolute(path) ? ['/'] : searchedBases).map((base) =>
     expandPattern(project.files, base, path),
   );
-  // The variable in `{{ folder }}/a.yml` may also name one of the known folders itself.
+  // The variable in `{{ folder }}/a.yml` may also name one of the known folders itself, so `a.yml` is tried in each.
+  // `slice(2)` drops the wildcard and the slash.
   if (path.startsWith(`${wildcard}/`))
     for (const base of [...bases, project.root, ...project.inventoryFolders])
       fitting.push(expandPattern(project.files, base, path.slice(2)));
@@ -192,6 +192,7 @@ export function locateResolved(
   const beside = reach === 'fitting' ? listBeside(place, subfolder, text) : [];
   const existingPaths = [...new Set([...located.paths, ...nestedPaths, ...beside])];
   const paths = existingPaths.filter(place.project.files.admits);
+  // A name without templates has two paths if `listNestedPaths` adds one. The version of Ansible then decides.
   const isKnown = reach === 'known' && paths.length < 2;
   return {
     paths,
@@ -279,31 +280,4 @@ const expansions = oncePerObject((_files: ProjectFiles) => new Map<string, Locat
 /** The existing paths below `base` that fit a path with wildcards. */
 export function expandPattern(files: ProjectFiles, base: string, path: string): Located {
   return memo(expansions(files), `${base}\n${path}`, () => listFitting(files, base, path));
-}
-
-/** Goes down the path one segment at a time. `paths` has all that fits the segments so far. */
-function listFitting(files: ProjectFiles, base: string, path: string): Located {
-  let paths = [base];
-  let isCut = false;
-  const segments = path.split('/');
-  for (const [index, segment] of segments.entries()) {
-    const pattern = segment.split(wildcard);
-    const enter = (folder: string): readonly string[] => {
-      if (pattern.length === 1) return [join(folder, segment)];
-      const names = files.admits(folder) ? files.listNames(folder) : [];
-      return names.filter((name) => fitsPattern(pattern, name)).map((name) => join(folder, name));
-    };
-    // A file cannot lead further. It stays only at the last segment, or before a `..`, which removes it again.
-    const needsFolder = (segments[index + 1] ?? '..') !== '..';
-    paths = [...new Set(paths.flatMap(enter))].filter(
-      (entered) => !needsFolder || !files.isFile(entered),
-    );
-    isCut ||= paths.length > maxCandidates;
-    paths = paths.slice(0, maxCandidates);
-  }
-  return {
-    paths: paths.filter((candidate) => files.exists(candidate)),
-    isTemplated: true,
-    isCut,
-  };
 }

@@ -107,7 +107,8 @@ function hasRoles(
  */
 function hasMisspelledRoles(finder: RoleFinder, entry: Entry): boolean {
   const { key, value } = entry;
-  if (key !== 'rules' && (key !== 'role' || value.kind === 'list')) return true;
+  const isCommonInData = key === 'rules' || (key === 'role' && value.kind !== 'list');
+  if (!isCommonInData) return true;
   const names = listNames(entry);
   const notInstalled = names.filter((name) => !isInstalled(finder, entry, name));
   return (

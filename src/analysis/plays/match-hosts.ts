@@ -91,12 +91,16 @@ export function openMatcher(inventory: ReadInventory): Matcher {
       }),
       admits: (joins) => added.some((part) => matchJoins(part, joins) !== 'no'),
       listRequired(host, joins) {
-        // A part without a sign is required only if no other one can select the host.
+        // If a `group_by` may put the host into `a`, then `hosts: a` and `hosts: web:&a` require that group. But
+        // `hosts: a:b` does not if the host may be in `b`, so a part without a sign counts only if it alone matches.
         const matching = added.filter((part) => matchPart(part, host, joins) !== 'no');
-        return [...(matching.length === 1 ? matching : []), ...required]
-          .map(withoutSubscript)
-          .filter((group) => isPlainName(group) && !select(group).hosts.has(host))
-          .filter((group) => joins().some((join) => fits(join, group)));
+        return (
+          [...(matching.length === 1 ? matching : []), ...required]
+            .map(withoutSubscript)
+            // A host need not join a group that the inventory gives it already.
+            .filter((group) => isPlainName(group) && !select(group).hosts.has(host))
+            .filter((group) => joins().some((join) => fits(join, group)))
+        );
       },
       listFirst() {
         const hosts = new Set<string>();
@@ -170,7 +174,8 @@ function mayPickByIndex(
   if (members === undefined) return false;
   // An index from the end, as in `web[-1]`, picks another host once a task has added some.
   if (/\[-\d+\]$/.test(part) && members.mayHaveGained(group)) return true;
-  // Ansible does not fix the order of all hosts.
+  // Ansible's order is chance for some hosts of a group. That matters if this host is among them, and the index picks
+  // some but not all of them.
   return (
     findUnorderedHosts(members.read(), group).has(host) &&
     isPickedByChance(members.read(), group, select(part).hosts)

@@ -19,7 +19,7 @@ export interface Situation<Names> {
   readonly groupNames: () => Names | undefined;
   /** The absolute paths of the files that Ansible reads as inventories. */
   readonly inventoryFiles: readonly string[];
-  /** Takes the place of the folders of these files. */
+  /** The folders of the inventory, for a caller that has no such files. */
   readonly inventoryFolders?: readonly string[] | undefined;
   readonly playbookDir: string | undefined;
   readonly role?: RoleSituation | undefined;
@@ -68,6 +68,7 @@ const variablesInHostvars: Readonly<Record<string, MagicVariable>> = {
   ansible_run_tags: ({ flags }) => flags?.tags,
   ansible_skip_tags: ({ flags }) => flags?.skipTags,
   ansible_limit: ({ flags }) => flags && (flags.limit?.text ?? null),
+  // `flags` never include `--check`. Without them, the value is not known.
   ansible_check_mode: ({ flags }) => flags && false,
 };
 

@@ -52,7 +52,11 @@ export function listReads(
   );
 }
 
-/** What one template reads: first the variables that it names, and then the entries of `groups` and `hostvars`. */
+/**
+ * What one template reads: first the variables that it names, and then the entries of `groups` and `hostvars`.
+ * `{{ groups[tier] }}` gives `tier` and `groups.web`, if `tier` is `web`. If only a run knows `tier`, it gives `tier`
+ * and the whole of `groups`.
+ */
 function readsOf(
   evaluator: Evaluator,
   scope: TemplateScope,
@@ -83,10 +87,7 @@ function readsOf(
     if (!isContainer) return readPath(evaluator, scope, [name, ...keys]);
     // A container is left out if its entries are listed. Those of `vars` are among the direct lookups.
     const hasEntries =
-      name === 'vars' ||
-      groupAndHostvarsReads.some(({ path: [first] }) =>
-        name === 'groups' ? first === 'groups' : first !== 'groups',
-      );
+      name === 'vars' || groupAndHostvarsReads.some((read) => containerOf(read) === name);
     if (hasAllLookups && hasEntries) return [];
     const entry = readEntry(evaluator, scope, [name, ...keys]);
     return entry ?? { kind: 'whole', scope, path: [name], template: node };
@@ -96,6 +97,11 @@ function readsOf(
     .filter((name) => !globalNames.has(name) || scope.variables.get(name) !== undefined)
     .flatMap((name) => (keysByName.get(name) ?? [[]]).flatMap((keys) => readName(name, keys)));
   return [...namedReads, ...groupAndHostvarsReads];
+}
+
+/** The path of a read through `groups` starts with that name, and one through `hostvars` with the variable. */
+function containerOf({ path }: Read): string {
+  return path[0] === 'groups' ? 'groups' : 'hostvars';
 }
 
 /**

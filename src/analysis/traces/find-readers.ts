@@ -102,7 +102,7 @@ export function maySee({ step, spans }: Reader, host: string): boolean {
   if (step.task?.blocks.some((block) => hasRead(nodeAt(block, 'when')))) return true;
   const onlyInheritedCount = step.task === undefined || hasRead(nodeAt(step.node, 'when'));
   // *Doubts* are the conditions that only a run decides, or undefined if the host certainly skips the step. A step
-  // without its task has only its inherited conditions.
+  // without its task has only its inherited conditions. The cast is safe, since the other branch has each such step.
   const doubts = onlyInheritedCount
     ? findDoubts({ ...step, task: undefined }, host)
     : findTaskDoubts(step as TaskStep, host);
@@ -119,7 +119,8 @@ function listCandidates(
   only: Source | undefined,
 ): readonly Candidate[] {
   const { project, keep } = run.interpreter;
-  // This empty object owns the cached results for one name and file.
+  // `keep(owner, key, compute)` caches a result. This empty object is the owner for one name and file, in all plays.
+  // Below it, `keyOfFiles` is equal for the steps that have the same templates and variables files.
   const cache = keep(project, `reads ${name} ${only?.path ?? ''}`, () => ({}));
   const listInFiles = (step: Step): readonly Span[] =>
     keep(cache, keyOfFiles(step), () => listReadsInFiles(project, step, name, only));
@@ -130,6 +131,7 @@ function listCandidates(
     (source, step) =>
       mayRead(source) || (listInFiles(step).length > 0 && source.text.includes('template')),
   );
+  // The latest step with a read in its own text. It stands for the following tasks that see the same variables.
   let lastReader: Step | undefined;
   return steps.flatMap((step): readonly Candidate[] => {
     const { kind, task, node } = step;

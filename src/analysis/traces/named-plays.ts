@@ -111,6 +111,7 @@ export async function viewAsNamed(
     views.flatMap(({ value }) => value.hosts.map(({ host }) => host.name)),
   );
   const withoutPlay = resolved.hosts.filter(({ host }) => !hostsInPlays.has(host.name));
+  // Hosts without a play get the `group_vars` and `host_vars` beside the first play, unless the user names a folder.
   const playbookDir = options.playbookDir ?? plays.project.plays[0]?.folder.path;
   const inventoryView = await viewAsPlayDecrypted(
     inventory,
@@ -118,6 +119,7 @@ export async function viewAsNamed(
     { ...options, playbookDir },
   );
   const allViews = [...views, inventoryView];
+  // `combineViews` gives each host the variables on which its views agree, and names the rest as `disputed`.
   const { value, disputed } = combineViews(
     resolved,
     allViews.map((view) => view.value),

@@ -66,8 +66,8 @@ function isCovered({ kind, role, hidden, name, paths }: EditedFile, uses: Uses):
   if (kind === 'content' && uses.unparsedRoles.has(role)) return false;
   // `hidden` is set for a file of variables that a side cannot read, which gets an entry of its own in the review.
   if (hidden !== undefined || kind === 'playbook' || isAmong(uses.traced)) return true;
-  // No run loads this file. A file of tasks or variables then has no effect, unless an unknown name may lead to it, or
-  // its role was not followed at all.
+  // No compared task is known to use this file. A `content` file then stays listed. A file of tasks or variables has no
+  // effect, and so is covered, unless an unknown name may lead to it, or its role was not followed at all.
   return (
     kind !== 'content' && !uses.openRoles.has(role) && (role === undefined || uses.traced.has(role))
   );
@@ -156,6 +156,7 @@ function addCalls(
   const read = listInputs(calls.map(inputsOfArguments)).flatMap(({ kind, name }) =>
     kind === 'file' ? name : [],
   );
+  // `used` has the files that a call has read. The `Set` skips a collection of paths that several calls share.
   for (const paths of new Set([read, ...calls.map(({ used }) => used)]))
     addRealPaths(uses.traced, paths);
 }

@@ -79,7 +79,8 @@ export async function compareChosen(
 ): Promise<Result<readonly ComparedEntry[], GitFailure>> {
   const { system } = machine;
   // The main inventory is compared even if the change does not affect it. A sole inventory is always the main one.
-  // Among several, only the output for programs (JSON) has a main one, which is the default inventory.
+  // Among several, only the output for programs (JSON) has a main one, which is the default inventory, and not just a
+  // subfolder of it (`isPart`). `isSole` is either true or undefined.
   const main = pairs.find(
     (pair) =>
       settings.isSole ??
@@ -99,10 +100,10 @@ export async function compareChosen(
     canReadAny: once(() => canReadAny(pairs, open)),
   };
   const entries = new Map<InventoryPair, ComparedEntry>();
-  const skeletons = new Set(pairs.filter((pair) => mayBeSkeleton(machine, pair)));
   // A *skeleton* looks like an environment, but is never run: its `ansible.cfg` is only there for other folders to link
   // to or copy. Possible skeletons come last, because they are compared only for the changed files that no other
   // inventory uses.
+  const skeletons = new Set(pairs.filter((pair) => mayBeSkeleton(machine, pair)));
   for (const pair of [...pairs.filter((candidate) => !skeletons.has(candidate)), ...skeletons]) {
     // The sources may be in a submodule that lacks the recorded commit.
     const unfetched = explainUnfetched(system, pair);
@@ -189,6 +190,7 @@ async function compareEntry(
   requested: ListSettings,
   context: { readonly isMain: boolean; readonly others: OtherEnvironments },
 ): Promise<Result<ComparedEntry, GitFailure>> {
+  // Made-up hosts replace an unreadable source only if the user accepts them, or the command would otherwise fail.
   const allowsStandIns = requested.standIns === 'accepted' || mustBeRead(pair, requested);
   const settings = allowsStandIns ? requested : { ...requested, standIns: 'none' as const };
   const withSources = allowsStandIns ? withMissingSources(pair) : pair;
@@ -198,12 +200,13 @@ async function compareEntry(
     !isAffectedOrMain && reachesEnvironment(machine.system, withSources, pair.changed);
   const entryWith = (outcome: ComparedEntry['inventory']['outcome']): ComparedEntry =>
     toEntry(pair, outcome, context.isMain, isReached);
-  const compared =
+  const attempt =
     isAffectedOrMain || isReached
       ? await compare(machine, withSources, settings, pair.changed)
       : undefined;
-  if (compared?.ok === false) return compared;
-  const { compared: findings, sides = [] } = compared?.value ?? {};
+  // Only Git can fail the attempt. If a side cannot be read, there are no `findings`, and `sides` say why.
+  if (attempt?.ok === false) return attempt;
+  const { compared: findings, sides = [] } = attempt?.value ?? {};
   if (findings !== undefined) {
     const advised = adviseOnUnasked(machine.system, pair, findings.comparison);
     const result = { ...findings, comparison: warnOfLostInventory(pair, advised, settings) };
@@ -212,7 +215,7 @@ async function compareEntry(
   // There is no comparison. Either none was needed, or the inventory could not be read. It is *absent* if neither side
   // has its sources.
   const coverage = claimCauses(machine, pair);
-  if (compared === undefined && (!isAbsent(pair) || isInUntouchedSubmodule(machine, pair)))
+  if (attempt === undefined && (!isAbsent(pair) || isInUntouchedSubmodule(machine, pair)))
     return ok({ ...entryWith({ status: 'unaffected' }), coverage });
   const { reason, isFailure } = await explainRefusal(pair, sides, settings, context.others);
   if (isFailure && mayFail(isReached, settings))
@@ -270,6 +273,7 @@ function claimCauses({ system }: Machine, pair: InventoryPair): FileCoverage<nev
  * change affects it. This is decided without starting Ansible.
  */
 function mayBeUnread({ system }: Machine, pair: InventoryPair, settings: ListSettings): boolean {
+  // The new side must have the inventory, and none of its sources may be typed.
   if (pair.new.environment?.typed.length !== 0) return false;
   if (listRefusals(pair.new, settings.open).length > 0) return true;
   if (!mustBeRead(pair, settings)) return false;

@@ -9,40 +9,26 @@
  * *loading*, and compares the refusals of each loading between the sides. Each refused file gives at most one entry.
  */
 import { resolve } from 'node:path';
-import type { Catalog } from '../../analysis/catalog/catalog.js';
-import {
-  findRefusalsOfInclude,
-  findRefusalsOfPlaybook,
-  listRefusedCalls,
-} from '../../analysis/catalog/refused.js';
 import type { Gap } from '../../analysis/playbooks/project-files.js';
 import { keyOfValue } from '../../analysis/playbooks/nodes.js';
-import { isEvidentPlaybook } from '../../analysis/playbooks/play-signs.js';
-import { checkFile } from '../../analysis/playbooks/refusals/check-file.js';
-import { judgeRefusals, type JudgedRefusal } from '../../analysis/playbooks/refusals/judge.js';
-import type { Findings, Form } from '../../analysis/playbooks/refusals/model.js';
+import type { JudgedRefusal } from '../../analysis/playbooks/refusals/judge.js';
+import type { Form } from '../../analysis/playbooks/refusals/model.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { formatLocation } from '../../base/source/position.js';
-import type { Node } from '../../formats/yaml/node.js';
-import { concatBoth, mapBoth, otherOf, sideKeys, type Both } from '../model/both.js';
+import { concatBoth, mapBoth, otherOf, type Both } from '../model/both.js';
 import type { SideKey } from '../model/model.js';
-import {
-  inHostOrder,
-  type PlaySide,
-  existsOn,
-  realPathOn,
-  nameOn,
-  parseOn,
-} from '../plays/play-side.js';
-import { listReachedHosts } from '../plays/side-users.js';
+import { inHostOrder, type PlaySide, existsOn, realPathOn } from '../plays/play-side.js';
 import type { CatalogDiff } from '../tasks/differences.js';
 import type { EditedFile, Edits } from '../tasks/reach/edits.js';
-import { namePlaybook } from '../tasks/context/name-playbook.js';
 import { listUnmatched, type Located } from './match-refusals.js';
-import type { PlaybookPair } from '../tasks/reach/pair-playbooks.js';
-import type { OpenCondition } from '../../analysis/host-files/model.js';
-import { listInvalidPlaybooks } from './unparsed-files.js';
 import { splitBy, unite } from '../model/lists.js';
+import {
+  checkPath,
+  indexInvalidPlaybooks,
+  listIncludes,
+  listPlaybooks,
+  type Loading,
+} from './list-loadings.js';
 
 export interface RefusedChanges {
   readonly loadings: readonly RefusedLoading[];
@@ -61,21 +47,6 @@ export interface RefusedLoading extends Pick<
   readonly playbooks: readonly string[];
   /** The hosts that get to the refused file, each with the conditions on that way which only a run decides. */
   readonly reached: ReturnType<Loading['listHosts']>;
-}
-
-/** A playbook or an include on one side, with all that Ansible refuses in what it loads. */
-interface Loading {
-  /** Identifies the loading, and is the same on both sides. */
-  readonly key: string;
-  /** `playbook`, `include_role` or `include_tasks`. */
-  readonly module: string;
-  /** The display name of the playbook. */
-  readonly playbook: string;
-  readonly refusals: readonly JudgedRefusal[];
-  readonly listHosts: () => readonly {
-    readonly host: string;
-    readonly conditions: readonly OpenCondition[];
-  }[];
 }
 
 /** A loading with one of its refusals that the other side lacks. That refusal stands for all of its file. */
@@ -104,6 +75,7 @@ export function listRefusedChanges(
   // `identify` gives a file the same name on both sides, so that its refusals can be matched.
   const locate = (key: SideKey, refusals: readonly JudgedRefusal[]): readonly Located[] =>
     refusals.map((refusal) => ({ refusal, file: sides[key].identify(realPathOf(key, refusal)) }));
+  // A refusal that only the new side has breaks a loading. One that only the old side has was repaired.
   const findings = (['new', 'old'] as const).flatMap((side) => {
     const otherLoadings = groupedBy(loadings[otherOf(side)], ({ key }) => key);
     return loadings[side].flatMap((loading): readonly Finding[] => {
@@ -149,14 +121,6 @@ export function listRefusedChanges(
 }
 
 /**
- * Maps the path of each playbook without a readable play to a function that lists its hosts. Those are not known here,
- * so each function gives none. The callers add the edited playbooks, whose hosts they know.
- */
-function indexInvalidPlaybooks(side: PlaySide): Map<string, () => readonly string[]> {
-  return new Map(listInvalidPlaybooks(side).map((path) => [path, () => []]));
-}
-
-/**
  * The playbooks that are no valid YAML on the new side alone. The candidates are the edited playbooks and those without
  * a readable play. A playbook that is both is left out, because the review lists it among the files that were not
  * compared.
@@ -167,6 +131,7 @@ function listNewlyUnread(sides: Both<PlaySide>, { files }: Edits): RefusedChange
   // With `--playbook` (`isNamed`), only the named playbooks count, and the edited files add none.
   for (const { kind, paths, listHosts } of current.isNamed ? [] : files) {
     if (kind !== 'playbook') continue;
+    // `delete` leaves out a playbook that is both, and says whether it was.
     const isKnownInvalid = hostsByPath.delete(paths.new);
     if (!isKnownInvalid && existsOn(sides.new, paths.new)) hostsByPath.set(paths.new, listHosts);
   }
@@ -204,122 +169,4 @@ function listForms({ kind, name, role }: EditedFile): readonly Form[] {
   if (kind === 'playbook') return ['playbook'];
   if (kind === 'variables' && role !== undefined) return ['variables'];
   return kind === 'tasks' ? ['tasks', 'handlers'] : [];
-}
-
-function readRoot(side: PlaySide, path: string): Node | undefined {
-  return existsOn(side, path) ? parseOn(side, path) : undefined;
-}
-
-function looksLikePlaybook(side: PlaySide, path: string): boolean {
-  const root = readRoot(side, path);
-  return root !== undefined && isEvidentPlaybook(side.project(), root);
-}
-
-function checkPath(side: PlaySide, path: string, form: Form): readonly Findings[] {
-  const root = readRoot(side, path);
-  return root ? [checkFile(root, form)] : [];
-}
-
-/**
- * The loadings for the playbooks of one side: those that use one of the edited files in `suspects`, and those without a
- * readable play, which are checked as single files.
- */
-function listPlaybooks(
-  sides: Both<PlaySide>,
-  key: SideKey,
-  { plays, interpreter }: Catalog,
-  suspects: readonly EditedFile[],
-): readonly Loading[] {
-  const side = sides[key];
-  const other = otherOf(key);
-  const { project } = plays;
-  const toLoading = (
-    path: string,
-    refusals: readonly JudgedRefusal[],
-    listHosts: () => readonly string[],
-  ): Loading => ({
-    key: side.identify(path),
-    module: 'playbook',
-    playbook: nameOn(sides.new, resolve(sides.new.root, side.identify(path))),
-    refusals,
-    listHosts: () => listHosts().map((host) => ({ host, conditions: [] })),
-  });
-  const usingSuspects = findReachedPlaybooks(sides, suspects);
-  const withoutPlays = indexInvalidPlaybooks(side);
-  // An edit can break a playbook so much that it no longer looks like one. The other side then shows what it is.
-  for (const { kind, paths, listHosts } of suspects)
-    if (
-      kind === 'playbook' &&
-      looksLikePlaybook(sides[other], paths[other]) &&
-      usingSuspects.has(side.identify(paths[key]))
-    )
-      withoutPlays.set(paths[key], listHosts);
-  // A playbook whose plays were read after all is not checked as a single file. `isNamed` is true with `--playbook`.
-  for (const { path } of withoutPlays.size === 0 ? [] : project.playbooks)
-    if (project.isNamed || looksLikePlaybook(side, path))
-      withoutPlays.delete(realPathOn(side, path));
-  return [
-    ...project.playbooks
-      .filter(({ path }) => usingSuspects.has(side.identify(path)))
-      .map((book) =>
-        toLoading(book.path, findRefusalsOfPlaybook(interpreter, book), () =>
-          listReachedHosts(side, plays, book.plays),
-        ),
-      ),
-    ...[...withoutPlays].flatMap(([path, listHosts]) =>
-      checkPath(side, path, 'playbook').map(({ refusals }) =>
-        toLoading(
-          path,
-          judgeRefusals(project, interpreter.controller?.version, refusals),
-          listHosts,
-        ),
-      ),
-    ),
-  ];
-}
-
-/** The playbooks that use one of the files on either side, by the names that both sides give them. */
-function findReachedPlaybooks(
-  sides: Both<PlaySide>,
-  files: readonly EditedFile[],
-): ReadonlySet<string> {
-  if (files.length === 0) return new Set();
-  const users = new Set(files.flatMap((file) => file.users));
-  const paths = new Set(files.flatMap((file) => [file.paths.old, file.paths.new]));
-  return new Set(
-    sideKeys.flatMap((key) => {
-      const side = sides[key];
-      const isEdited = (path: string): boolean => paths.has(realPathOn(side, path));
-      return side
-        .project()
-        .playbooks.filter(
-          (book) => book.paths.some(isEdited) || book.plays.some((play) => users.has(play)),
-        )
-        .map(({ path }) => side.identify(path));
-    }),
-  );
-}
-
-/** The roles and files of tasks that the plays of one side enter, each as a loading. */
-function listIncludes(
-  sides: Both<PlaySide>,
-  key: SideKey,
-  { stops, hosts }: PlaybookPair,
-): readonly Loading[] {
-  // `stops` has all places of the playbook. Only the start of a role or of a file of tasks has a `target`.
-  return stops[key].flatMap(({ kind, step }): Loading | [] => {
-    const target = step.kind === 'role' ? step.use?.role.path : step.path;
-    if (kind !== 'step' || target === undefined) return [];
-    const playbook = namePlaybook(sides, step.run);
-    return {
-      key: `${playbook}\n${sides[key].identify(target)}`,
-      module: step.kind === 'role' ? 'include_role' : 'include_tasks',
-      playbook,
-      refusals: findRefusalsOfInclude(step),
-      listHosts: () =>
-        hosts.flatMap((host) =>
-          listRefusedCalls(step, host).map(({ conditions }) => ({ host, conditions })),
-        ),
-    };
-  });
 }

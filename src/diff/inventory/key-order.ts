@@ -59,10 +59,11 @@ function listReorders(
 ): readonly Difference[] {
   if (old === current || old === undefined || current === undefined) return [];
   const reorders = listReordersOfCollections(old, current, keys);
-  const isSecret = reorders.length > 0 && (isSensitive(old) || isSensitive(current));
   const [first] = reorders;
+  if (first === undefined) return reorders;
+  const isSecret = isSensitive(old) || isSensitive(current);
   // The reorders in a plain map keep their own paths. Of those in a list or a secret, only the first is kept.
-  if (first === undefined || (old.kind === 'map' && !isSecret)) return reorders;
+  if (old.kind === 'map' && !isSecret) return reorders;
   const keepSecret = (node: Node | undefined): Node | undefined =>
     isSecret ? node && asSensitive(node) : node;
   return [{ keys, old: keepSecret(first.old), new: keepSecret(first.new), reorders: 'inside' }];
@@ -79,6 +80,7 @@ function listReordersOfCollections(
   if (old.kind !== 'map' || current.kind !== 'map') return [];
   const indexOf = keyIndexer(old.entries);
   const reorders: Difference[] = [];
+  // The order is unchanged if the old positions of the shared keys rise along the new map.
   let previousIndex = -1;
   let isInOrder = true;
   for (const { key, value } of current.entries) {
@@ -140,5 +142,6 @@ export function showsOrder(
  * of each is the name of the variable, and is ignored.
  */
 export function overlaps(keys: readonly string[], path: readonly (string | number)[]): boolean {
+  // Beyond the end of `path`, a key is compared with itself.
   return keys.every((key, depth) => depth === 0 || key === String(path[depth] ?? key));
 }

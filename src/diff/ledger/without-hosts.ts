@@ -61,8 +61,9 @@ export function judgeDisplaced(
       new Set(list.flatMap((pair) => (pair[side].kind === 'block' ? pair[side].span.start : []))),
   );
   const newOffsetOf = new Map(pairs.map((pair) => [pair.old.span.start, pair.new.span.start]));
-  // Whether a task lies in other kept blocks than before. The old blocks are compared by the offsets of their new
-  // partners.
+  // Whether a task lies in other kept blocks than before, as when it moves into an existing block that has a `when`.
+  // `listSurroundings` gives the blocks, role entries and plays around a unit. An old block is named by the offset of
+  // its new partner, so that the two lists can be compared.
   const changesBlock = (pair: Both<PlacedUnit>): boolean => {
     const enclosingBlocks = mapBoth(pair, (unit, side) =>
       evidence
@@ -129,6 +130,7 @@ function spellUnit(root: Node, { kind, name, span, leaves }: PlacedUnit): readon
 function listKeysAbove(root: Node, { start }: Span): readonly string[] {
   const keys: string[] = [];
   const holds = (part: Span): boolean => part.start <= start && start < part.end;
+  // The loop descends from the root. It ends at the unit's own map, the first that does not start before the unit.
   for (let node: Node | undefined = root; node !== undefined;) {
     if (node.kind === 'list') node = node.items.find(holds);
     else if (node.kind === 'map' && node.start < start) {

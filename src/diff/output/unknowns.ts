@@ -73,11 +73,12 @@ const entriesByKind: Readonly<
 };
 
 export function listUnknowns(merged: MergedReview): readonly Entry[] {
-  // Tasks with the same key share an entry: all roles with the same `absence` (such as "not installed"), all files that
-  // could not be read, and other tasks with the same reason. With `-v`, each task is its own key.
+  // Tasks with the same key share an entry. With `-v`, each task is its own key.
   const byCause = splitBy(merged.tasks.filter(isUnknown), (task) => {
     if (merged.isVerbose) return task;
     const unreadPart = findUncertainty(task, 'unread part');
+    // There is one entry for all roles with the same `absence`, such as "not installed", one for all files that could
+    // not be read, and one for each `reason` of the other tasks.
     return unreadPart?.absence ?? (unreadPart && task.kind === 'unread' ? task.kind : task.reason);
   });
   return [

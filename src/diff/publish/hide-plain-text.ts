@@ -52,6 +52,7 @@ export function hidePlainText({ changes, sides, exposedSides, replacedTexts }: D
   };
   for (const key of exposedSides)
     if (applyRule(createExposedRule(sides[key], key))) redactedSides.push(key);
+  // `replacedTexts` are the known plain texts. A hider replaces them in any text of its side.
   const hiders = createCopyHiders(replacedTexts);
   // Copies are hidden on both sides, but only a side that had the plain text is reported as redacted.
   for (const key of replacedTexts.length === 0 ? [] : sideKeys) {
@@ -116,6 +117,7 @@ function createExposedRule(side: Side, key: SideKey): Rule {
     // condition, which may compare a variable with the plain text.
     if (cause?.kind === 'groups') shown = { ...shown, cause: { ...cause, name: redacted } };
     const { value } = ofSide;
+    // Only a value that shows a string or a number can be the plain text.
     if (!value?.holdsPlainText) return shown;
     const counterpart = change[otherOf(key)]?.value;
     // `isSameLayer` is only known for variables. For a service or an export, only the two values can show that the
@@ -151,6 +153,7 @@ function hideResults(change: DisplayedChange, key: SideKey): DisplayedChange {
   const derived = change.derived.map((value) => ({
     ...value,
     results: value.results.map((result) => ({ ...result, [key]: { kind: 'secret' } })),
+    // The remarks on how the results were computed are dropped together with the new results.
     ...(key === 'new' && { notes: [], lacksPlayVariables: false }),
   }));
   return { ...change, derived };

@@ -106,6 +106,7 @@ function splitIntoImports(
     const inner =
       play &&
       narrowestFirst.find((playbook) => playbook.plays.includes(play) && narrowTo(playbook));
+    // `narrowTo` is cached, so the plays of one import get the same object, which `parts` holds once.
     const part = inner && narrowTo(inner);
     if (part === undefined) return undefined;
     parts.add(part);

@@ -116,7 +116,8 @@ async function chooseAll(
     .filter(isAbsolute)
     .map((path) => followFolders(system, path));
   const main = pairs.find((pair) => isMain(pair, { mainSources }));
-  // If the change moves the only inventory, it is compared as one, and each side follows its own `ansible.cfg`.
+  // Moving the only inventory from `hosts` to `inventory/` gives two pairs, each with an `environment` on one side.
+  // `chooseOne` then compares them as one, and each side follows its own `ansible.cfg`.
   const hasOneOnEachSide = sideKeys.every(
     (side) => pairs.filter((pair) => pair[side].environment).length === 1,
   );
@@ -139,8 +140,7 @@ async function chooseProjects(
   sorted: SortedOperands,
 ): Promise<Choice> {
   const [old = '', current = ''] = sorted.paths;
-  const words = { old, new: current };
-  const origins = findProjectSides(machine, words, request);
+  const origins = findProjectSides(machine, { old, new: current }, request);
   if (origins !== undefined) return await chooseSole(machine.system, origins);
   if (forbidsSearch(request)) return await chooseOne(machine, request);
   const searchedPairs = await findPairs(machine, request, sorted, {
@@ -197,6 +197,7 @@ async function chooseOne(
   const withPrivate = mayAddPrivateSources(request, usual, isNamed)
     ? withPrivateSources(machine, origins, environment, readsPrivate)
     : undefined;
+  // There is something to compare if private sources were added, or if some side has the inventory.
   if (withPrivate !== undefined || !isAbsent(origins))
     return await chooseSole(machine.system, withPrivate ?? origins);
   return (

@@ -46,7 +46,8 @@ export function planStandIns(sides: Both<PlaySide>, inGit: readonly string[]): S
   );
   const patterns = mapBoth(runs, (list) => new Set(list.map(({ play }) => patternOf(play))));
   const standInsByPattern = new Map<string, readonly StandInHost[]>();
-  // For each term, the patterns that have it and how they use it: `db` may have `excluded web:!db`.
+  // For each term, the patterns that have it and how they use it. With the plays `a:b` and `c:!db`, both `a` and `b`
+  // have only `added a:b`, and so are used in the same way, while `db` has `excluded c:!db`.
   const usesByTerm = new Map<string, Set<string>>();
   for (const key of ['new', 'old'] as const) {
     const resolve = createTermResolver(sides[key], owners);
@@ -133,13 +134,16 @@ type Target = Pick<Owner, 'kind' | 'name'>;
  * Lists the stand-ins that the pattern of one play calls for. `isEdited` says that only one side has this pattern. What
  * it excludes then gets a stand-in too, since that may be just what the change is about. A group that is excluded from
  * all hosts always gets one, or the play would seem to be for any host.
+ *
+ *     web:&prod:!db    a host in `web` and `prod`; if edited, also one in `web`, `prod` and `db`
+ *     all:!db          a host in `db`
  */
 function listForPlay(
   run: PlayRun,
   resolve: (term: string) => readonly Target[],
   isEdited: boolean,
 ): readonly StandInHost[] {
-  // In `web:&prod:!db`, `web` is added, `prod` is required and `db` is excluded.
+  // In the first example, `web` is added, `prod` is required and `db` is excluded.
   const { added, required, excluded } = run.listTerms();
   /** One group for each term that stands for groups. */
   const listGroups = (terms: readonly string[]): readonly string[] =>

@@ -170,6 +170,7 @@ function isSetEarlier(
   // The range of the reader's own task.
   const { start = 0, end = 0 } = owners.at(-1) ?? {};
   const [outermost] = owners;
+  // In a playbook, only the tasks of the reader's own play count. In a file of tasks, all earlier ones do.
   const playStart = outermost && nodeAt(outermost, 'hosts') ? outermost.start : 0;
   return (
     span.source.path === source.path &&

@@ -58,7 +58,11 @@ export const listNeverSet = oncePerObject(
     ),
 );
 
-/** A `Suspect` is a name that no file has as a key. It has `similar` names that are set, or is read like a result. */
+/**
+ * A `Suspect` is a name that no file has as a key. It has `similar` names that are set, or is read like a result. For
+ * `http_prot`, this checks that the name is only ever read, finds `http_port` as the name that is `meant`, and then
+ * chooses between a full finding and a hint.
+ */
 function checkSuspect(
   files: LintedFiles,
   { name, similar, isResult }: Suspect,
@@ -85,7 +89,8 @@ function checkSuspect(
   const reportedRead = readSpans.find(({ source }) => listCheckedPlays(project, source).length > 0);
   if (reportedRead === undefined) return undefined;
   const setterSpans = setters.map(({ key, span }) => key ?? span);
-  // Which of the two names is misspelled: the one that is `read`, the one that is `set`, or `either`.
+  // Which of the two names is misspelled: the one that is `read`, the one that is `set`, or `either`. `findRarerSlip`
+  // takes the name that fewer places have, but never a set name that is also read.
   const misspelledSide =
     meant === undefined || isResult ? 'read' : findRarerSlip({ project, sources }, name, meant);
   const message = `nothing ${isResult ? 'registers' : 'sets'} \`${name}\``;

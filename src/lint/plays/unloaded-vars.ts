@@ -58,7 +58,8 @@ export function findUnloadedVars(
   const betterParents = [
     ...new Set([...inventoryFolders.slice(0, 1), ...(playFolders.length === 1 ? playFolders : [])]),
   ];
-  // Ansible reads the hosts in the subfolders of an inventory's folder, but not the variables beside them.
+  // The subfolders that hold files of the inventory. With `-i inventory/`, Ansible reads the hosts in
+  // `inventory/prod/hosts`, but not the variables in `inventory/prod/group_vars`.
   const subfolders = inventory.sourceFiles
     .map(({ path }) => dirname(path))
     .filter(
@@ -66,7 +67,7 @@ export function findUnloadedVars(
         inventory.format !== 'typed' &&
         inventoryFolders.some((top) => top !== folder && isWithin(top, folder)),
     );
-  // A script or a README may pass the subfolder to `-i`.
+  // A script or a README may pass the subfolder to `-i`, which makes it an inventory of its own.
   const isPassed = (folder: string): boolean =>
     use.text
       .findLines(/(?:-i|inventory)\b/)

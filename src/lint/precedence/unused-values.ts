@@ -30,6 +30,7 @@ import type { VarsUse } from '../../analysis/vars-use/vars-use.js';
 
 /**
  * `replacements` has the values that beat the unused one, in one list for each combination of layers that hosts have.
+ * If `web1` and `web2` each override `port` in their `host_vars`, there are two lists with one value each.
  * `use` finds what else reads a variables file, and `doubts` finds the unread sources that could refute a finding.
  */
 export function checkUnusedValue(
@@ -64,6 +65,7 @@ export function checkUnusedValue(
       return varsFolderOf(high) === varsFolderOf(layer) && high.name === layer.name;
     // A typed inventory gives its values only to its own hosts.
     if (isTypedLayer(high) && mayReachOtherHosts()) return false;
+    // The variables of a host reach no new host. Those of a group need a winner in that group or in one above it.
     return (
       layer.name === undefined ||
       (high.name !== undefined && groups.contains(high.name, layer.name))
@@ -76,6 +78,8 @@ export function checkUnusedValue(
     high.kind === 'group_vars' &&
     !groups.contains(layer.name ?? '', high.name ?? '');
 
+  // For `port` in `[web:vars]`, a winner in `group_vars/web.yml` is permanent, since it wins on a new host too. Winners
+  // in the `host_vars` of each host are not.
   const permanentWinners = findOnAllHosts(winsOnNewHostsToo);
   // A host that we do not know may still get the value.
   if (permanentWinners === undefined && mayReachOtherHosts()) return [];

@@ -16,7 +16,7 @@ import { realFileOf, type Project } from '../../analysis/playbooks/model.js';
 import { findRoleFiles } from '../../analysis/playbooks/roles.js';
 import { listDistinctScopes } from '../../analysis/playbooks/scope-files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { once, oncePerKey, oncePerObject } from '../../base/data/memo.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Foldable } from '../../base/diagnostics/folding.js';
 import type { Source, Span } from '../../base/source/source.js';
@@ -52,13 +52,15 @@ export function findDottedNames(
       const { definitions } = findDefinitions(project, mapName, files.sources);
       const isMapSetOrRead =
         definitions.length > 0 || findWrittenUses(project, mapName, files.sources).some(isCertain);
-      // Without a map of that name, the dots may be meant, as in a host's name that `vars[item]` looks up.
-      const mayBeRead = (name: string): boolean =>
-        quotedNames().has(name) ||
-        (!isMapSetOrRead && findUses(project, name, files.sources).uses.length > 0);
-      const mayBeReadCache = new Map<string, boolean>();
+      // Without a map of that name, the dots may be meant, as in `db.example.org: …`. A read by a computed name, such
+      // as `vars[item]`, is then enough to spare it. `findUses` lists such reads too.
+      const mayBeRead = oncePerKey(
+        (name) =>
+          quotedNames().has(name) ||
+          (!isMapSetOrRead && findUses(project, name, files.sources).uses.length > 0),
+      );
       return entriesOfMap
-        .filter(({ key }) => !memo(mayBeReadCache, key, mayBeRead))
+        .filter(({ key }) => !mayBeRead(key))
         .map((entry) =>
           report(entry, mapName, definitions.length > 0, inventories.has(entry.source.path)),
         );
@@ -113,6 +115,7 @@ function listQuotedNames({ project, sources }: LintedFiles): ReadonlySet<string>
     ...sources,
     ...indexNames(project).paths.flatMap((path) => project.files.readIf(path, readsByName) ?? []),
   ];
+  // Matches `['shop.port']` and `, "shop.port")`, also with quotes that YAML has escaped or doubled.
   const quoted = /[[(,] *\\?["']{1,2}(\w+\.[\w.-]+)\\?["']{1,2} *[\]),]/g;
   return new Set(
     texts.flatMap(({ text }) => Array.from(text.matchAll(quoted), ([, name = '']) => name)),

@@ -38,6 +38,7 @@ export function findMisreadLines(files: LintedFiles): readonly Foldable[] {
     ...groupLines.map(({ item }) => ({ item, text: writtenValue(item) })),
     ...listLines(ini, 'hosts')
       .flatMap(({ children }) => children)
+      // Ansible splits a host's line as a shell does, so `debug="false"` gives the text `false`.
       .map((item) => ({
         item,
         text: shellWords(item.source.text.slice(item.valueStart, item.valueEnd))?.[0] ?? '',
@@ -84,7 +85,7 @@ const quotedOrTemplate = /(?<!\w)(?:"[^"]*"|'[^']*')|\{\{[^{}]*\}\}|\{#[^{}]*#\}
 /** The message does not quote the value, which may be a secret. */
 function checkComment(line: Item): Diagnostic[] {
   const text = writtenValue(line).replace(quotedOrTemplate, 'x');
-  // Matches ` # note` and ` ; note`, but not ` #1`.
+  // Matches ` # note` and ` ; note`, and `# note` as the whole value. It does not match ` #1`, nor the value `#fff`.
   const mark = /\s(#(?!\d)|;(?=\s*\p{L}))|^(#)\s/u.exec(text);
   if (mark === null) return [];
   const message = `the text after \`${mark[1] ?? '#'}\` is not a comment here, and becomes part of the value of \`${line.key ?? ''}\``;

@@ -66,7 +66,8 @@ function checkBlock(block: MapNode, isNestedHandler: boolean): readonly Refusal[
 }
 
 function checkTask(task: MapNode, form: Form): readonly Refusal[] {
-  // `static` is a keyword of versions before 2.12, which Ansible still does not take for a module.
+  // `static` is a keyword of versions before 2.12, which Ansible still does not take for a module. `action` and
+  // `local_action` are keywords too, but take the place of the module.
   const isKeyword = ({ key }: Entry): boolean =>
     (isTaskKeyword(key) || key === 'static') && key !== 'action' && key !== 'local_action';
   const [module, ...others] = task.entries.filter((entry) => !isKeyword(entry));
@@ -145,6 +146,7 @@ function checkLoops(keywords: readonly Entry[]): readonly Refusal[] {
   );
   return loops.flatMap((entry, index): Refusal | [] => {
     const { key, value } = entry;
+    // Ansible checks for an earlier loop only at a `with_*`. So it accepts `loop` after `with_items`, but not before.
     if (key === 'loop') return [];
     if (index > 0) return { span: entry, message: `${quoteKey(key)} is a second loop of the task` };
     if (value.kind === 'null') return { span: entry, message: `${quoteKey(key)} has no value` };
@@ -188,8 +190,11 @@ function checkUnclosed(module: Entry): readonly Refusal[] {
 
 function hasOpenQuote(text: string): boolean {
   let open: string | undefined;
-  for (const [quote] of text.matchAll(/(?<!\\)["']/g))
-    open = quote === open ? undefined : (open ?? quote);
+  // Only the same kind of quote closes an open one, so `"it's"` is closed. A quote after a backslash does not count.
+  for (const [quote] of text.matchAll(/(?<!\\)["']/g)) {
+    if (open === undefined) open = quote;
+    else if (quote === open) open = undefined;
+  }
   return open !== undefined;
 }
 

@@ -172,7 +172,7 @@ function doubtTask(task: CallChange, change: VersionChange): CallChange {
   const { reason, isOfRole } = task;
   // An entry that already says why it only may change keeps its words.
   if (task.status === 'may change' && reason !== undefined) return { ...task, bumped: change.name };
-  // Without their arguments, the tasks of a role that starts or stops running share one line.
+  // If a whole role starts or stops running, the arguments of its tasks are dropped, so that the tasks share one line.
   const isWholeRole = isOfRole === true && startsOrStops(task);
   const remarks = [explain(task, change), ...(reason === undefined ? [] : [reason])];
   return {

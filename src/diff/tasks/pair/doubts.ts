@@ -99,6 +99,8 @@ function selectReadCauses(playbook: PlaybookComparison, call: Call, causes: Caus
   // These parts read any variable, or only those that some expressions *pick* by name, as `vars[name ~ '_port']` does.
   const reads = findVariableReads(call);
   if (reads === 'any') return causes;
+  // `|` joins the causes of all expressions, and `&` keeps those that reach this call. An expression that may pick any
+  // name gives all causes.
   return (
     reads.reduce((sum, code) => sum | (findPickedCauses(playbook, code) ?? causes), noCauses) &
     causes
@@ -231,8 +233,11 @@ function isHandedFile(
 }
 
 /**
- * Finds some variables that have another value at the calls. Evaluating a variable is slow, so the first few edited
- * variables are tried first, and further variables only if none of those differs.
+ * Finds some variables that have another value at the calls. Evaluating a variable is slow, so there are two rounds:
+ *
+ * 1. The first few edited variables are evaluated, and all that differ are named.
+ * 2. If none does, as when the `vars` of the play override them, the other edited variables follow, and then those
+ *    that a task sets or that read a changed file. The first one that differs is named.
  */
 function listSuspectVariables(
   { catalogs, edits: { origins }, spread, comparer }: PlaybookComparison,
@@ -244,6 +249,7 @@ function listSuspectVariables(
   // The causes without the files that only fit a computed name.
   const definiteCauses =
     causes & ~origins.select(({ kind }) => kind === 'near file' || kind === 'far file');
+  // `spread.causesOf` gives the causes that may change a variable, also through the templates in its value.
   const isReached = (name: string): boolean =>
     (spread.causesOf([name]) & definiteCauses) !== noCauses;
   const editedNames = changedThings.flatMap(({ kind, name }) =>
@@ -270,6 +276,7 @@ function listSuspectVariables(
   const firstEdited = distinctIdentifiers(editedNames).slice(0, maxNamed);
   const differing = firstEdited.filter(hasOtherValue);
   if (differing.length > 0) return differing;
+  // This list starts with `firstEdited`, which `slice` drops.
   const untried = distinctIdentifiers([
     ...editedNames,
     ...listStartingVariables(spread).filter(isReached),
