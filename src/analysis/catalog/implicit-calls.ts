@@ -120,6 +120,7 @@ export function checkArguments(job: StepJob): readonly Call[] {
   // The doubts are the conditions that only a run decides. They are undefined if the host skips the role.
   const doubts = findDoubts(firstFile, host);
   if (doubts === undefined) return [];
+  // `decisive(label, text)` makes an input that counts by its text. These conditions are thus compared as written.
   const conditions = describeDoubts({ step: firstFile, host }, doubts).map((doubt) => ({
     ...doubt,
     inputs: [decisive('', doubt.written)],

@@ -70,6 +70,7 @@ function evaluateCall(job: CallJob, pass: CallPass): ArgumentProblems & { readon
   // An argument also fails if it holds a whole entry of `hostvars` in which a variable is undefined.
   const hostvarsFault = findFailingEntry(job, wholeEntries);
   const ofKeywords = engine.observe(() => readKeywords(step, read));
+  // If the first failure has only come up now, it is that of a keyword. `findFailingKeyword` then finds out which.
   const hasFailingKeyword = argumentFailure === undefined && failures.length > 0;
   const keywords = new Map([
     ...ofKeywords.result,

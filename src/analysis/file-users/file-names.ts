@@ -233,9 +233,16 @@ function unquote(literal: string): string {
  * The strings in nested calls are listed on their own.
  */
 function listArguments(code: string): readonly string[] {
-  // The last item of `paths` is the argument that is being spelled. A comma, a colon, `if`, `else` or `name=` starts
-  // the next one. `depth` counts the open parentheses, and `isFilter` is true from a `|` to the end of its filter.
+  // The last item of `paths` is the argument that is being spelled. `depth` counts the open parentheses, and `isFilter`
+  // is true from a `|` to the end of its filter. Read from top to bottom, this code gives:
+  //
+  //     'keys/' ~ user         keys/*        a string adds its text, and a name a wildcard
+  //     | default('root')      keys/*        a filter adds nothing, but `root` is a nested string
+  //     ~ '.pub'               keys/*.pub
+  //     , 'none.pub'           none.pub      a comma, a colon, `if`, `else` or `name=` starts the next argument
+  //     )                                    the end
   const paths = [''];
+  const append = (text: string): number => paths.push(`${paths.pop() ?? ''}${text}`);
   const nestedStrings: string[] = [];
   let depth = 0;
   let isFilter = false;
@@ -248,9 +255,9 @@ function listArguments(code: string): readonly string[] {
     // The result of a nested call is a wildcard in the argument, while a filter adds nothing to it.
     if (depth > 0 || token === ')') {
       if (isText) nestedStrings.push(text);
-      if (token === '(' && !isFilter) paths.push(`${paths.pop() ?? ''}${wildcard}`);
+      if (token === '(' && !isFilter) append(wildcard);
     } else if (/^(?:[,:]|if|else|\w+ *=)$/.test(token)) paths.push('');
-    else if (isText || (/^\w/.test(token) && !isFilter)) paths.push(`${paths.pop() ?? ''}${text}`);
+    else if (isText || (/^\w/.test(token) && !isFilter)) append(text);
     if (depth === 0) isFilter = token === '|' || (isFilter && /^\w/.test(token));
   }
   return [...paths, ...nestedStrings].filter((path) => path !== '');

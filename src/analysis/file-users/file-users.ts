@@ -107,8 +107,9 @@ interface UserSearch {
 }
 
 /**
- * Adds the users of the files that name those in `chain`, directly or through others. `chain` grows while it is read.
- * Returns the first namer that has direct users.
+ * Adds to `users` those of the files that name a file, directly or through others. `chain` starts with the paths of the
+ * file, and grows while it is read. It is not followed past tasks, variables or playbooks that have direct users, such
+ * as `defaults/main.yml` in the example above. Returns the first namer that has direct users.
  */
 function addUsers(
   users: Set<FileUser>,

@@ -85,9 +85,15 @@ function listInKeyedGroups(
 }
 
 /**
- * The uses in the INI and YAML files of an ordinary inventory. The `role` of a mention says how it names the group: as
- * its key in YAML (`definition`) or as a `member`, both below the parent `group`, or in its section `hosts`, `children`
- * or `vars`.
+ * The uses in the INI and YAML files of an ordinary inventory. A mention of the group has a `role`, the `item` that is
+ * written, and the parent `group` around it. For `web`:
+ *
+ *     prod:
+ *       children:
+ *         web:           role `definition` (`member` if nothing is below it), group `prod`: gives the parent `prod`
+ *           hosts: …     role `hosts`: gives nothing
+ *           children:    role `children`: gives the child `eu`
+ *             eu:
  */
 function listInOutline(outline: Outline, name: string): readonly GroupUse[] {
   return outline.of({ kind: 'group', name }).mentions.flatMap(({ role, item, group = 'all' }) => {

@@ -88,6 +88,7 @@ const chunkLength = 256;
  * hosts, so each chunk of `chunkLength` segments is joined only once.
  */
 function joinInChunks(textOf: (segment: Segment) => string): Digests['ofSegments'] {
+  // A full chunk is cached under its first segment, and reused only if all its other segments are the same objects too.
   const joinedChunks = new WeakMap<
     Segment,
     { readonly chunk: readonly Segment[]; readonly text: string }
@@ -111,6 +112,12 @@ function joinInChunks(textOf: (segment: Segment) => string): Digests['ofSegments
  * Returns a function that hashes a nested list of inputs. A single input has a `kind`, and only two kinds count:
  * - `decides` counts by its text.
  * - `formula` is an operation, named in `text`, on further inputs. It counts in place of the whole list that has it.
+ *
+ * If `a`, `b` and `c` decide, and have the digests A, B and C:
+ *
+ *     [[a], an input of another kind]    A
+ *     [a, b]                             the hash of `(A,B)`
+ *     [a, the formula `+` on b and c]    the hash of `+(B,C)`
  */
 function createInputDigest(ofText: Digests['ofText']): Digests['ofInputs'] {
   const digests = new WeakMap<Input | Inputs, string>();

@@ -115,7 +115,10 @@ function bind(search: HostvarsSearch, name: string, part: Part): void {
   else if (earlier !== part) noteRead(search, 'entry');
 }
 
-/** Records a read of the variable `name` from a part. Without a name, any variable may be read. */
+/**
+ * Records a read of the variable `name` from a part. Without a name, any variable may be read, so
+ * `noteRead(search, 'entry')` gives up: any variable of any host.
+ */
 function noteRead({ reads }: HostvarsSearch, part: Part, name?: string, node?: JinjaNode): void {
   reads.push({ name, node, isOfSameHost: part === 'entry of the same host' });
 }
@@ -144,8 +147,9 @@ function follow(search: HostvarsSearch, node: JinjaNode): Part | undefined {
     readWhole(search, [node.key]);
     return takeKey(search, follow(search, node.object), stringOf(node.key), node.key);
   }
+  // `peer is defined` reads no variable of `peer`, so the part that it tests is dropped.
   if (node.type === 'test' && isDefinedTest(node.name)) follow(search, node.value);
-  // A method, such as `items`, is no variable.
+  // In `peer.items()`, the method is no variable. The object and the arguments (`partsOf` without the callee) are read.
   else if (node.type === 'call' && node.callee.type === 'attribute')
     readWhole(search, [node.callee.object, ...partsOf(node).slice(1)]);
   // A string may be evaluated once more, as the term of a lookup is.

@@ -138,9 +138,11 @@ function indexReads(codes: readonly JinjaCode[], otherWords: readonly Word[] = [
       if (jinjaCodes.has(code))
         for (const { through, span } of indexCertain(code).get(name) ?? [])
           byStart.set(span.start, { how: through, span });
+      // The word `app` alone is no possible read of `app-port`.
       if (firstWord !== name) continue;
       for (const { start } of words) {
         const span = wordSpan(code, { start, end: start + name.length });
+        // `memo` keeps a certain read that is already at this place.
         memo(byStart, span.start, (): Use => ({ how: 'word', span }));
       }
     }
@@ -153,6 +155,7 @@ function indexReads(codes: readonly JinjaCode[], otherWords: readonly Word[] = [
   const uses = new Map<string, readonly Use[]>();
   return {
     words: () => byWord().keys(),
+    // Only the names that the text has are cached, so the cache never outgrows the index.
     find: (name) => (byWord().has(name) ? memo(uses, name, listUses) : listUses(name)),
     listNamed: once(() => codes.flatMap(listCertain).filter(({ through }) => through === 'name')),
     listOpen: once(() => listAllOpen().filter(({ through }) => through !== 'hostvars')),

@@ -82,11 +82,14 @@ function findRootOfSettings(system: System, config: AnsibleConfig): string {
     config.start === configFolder &&
     configFolder !== workingDirectory &&
     isWithin(workingDirectory, configFolder);
-  const tree = workTreeOf(system, configFolder);
-  if (tree === undefined)
+  // Unlike the inventory, `ansible.cfg` may be in a repository.
+  const configTree = workTreeOf(system, configFolder);
+  if (configTree === undefined)
     return isNested && hasPlaybooks(system, workingDirectory) ? workingDirectory : configFolder;
-  const isPartOfTree = tree === configFolder || isNested || !hasPlaybooks(system, configFolder);
-  return isPartOfTree ? tree : configFolder;
+  // A subfolder of that repository is a project of its own only if it has playbooks, and is not nested as `lab` is.
+  const isProjectOfItsOwn =
+    configTree !== configFolder && !isNested && hasPlaybooks(system, configFolder);
+  return isProjectOfItsOwn ? configFolder : configTree;
 }
 
 /** Whether a playbook lies in this folder, or in its `playbooks`. */

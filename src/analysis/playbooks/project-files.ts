@@ -8,8 +8,7 @@
  * It gives out nothing from outside the project and the folders of installed roles and collections. No message quotes a
  * file, since that may hold secrets.
  */
-import { join, sep } from 'node:path';
-import { memo, oncePerKey, oncePerObject } from '../../base/data/memo.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { System } from '../../base/platform/system.js';
 import { asSensitive } from '../../base/secrecy/secrecy.js';
 import { displayName } from '../../base/source/display-name.js';
@@ -19,11 +18,9 @@ import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { shorten } from '../../base/text/shorten.js';
 import { isGitCryptText, isVaultText } from '../../base/secrecy/vault-text.js';
 import type { Decrypter, Files } from '../../ansible/files/files.js';
-import { isVisible } from '../../ansible/files/hidden-entries.js';
-import { classifyPath } from '../../ansible/files/path-kind.js';
-import { addIfNew } from '../../base/data/arrays.js';
 import { firstOfEach } from '../../base/data/distinct.js';
 import { positionAt } from '../../base/source/position.js';
+import { openProjectPaths, type ProjectPaths } from './project-paths.js';
 
 /** Something that a play needs, and that could not be read. */
 export interface Gap {
@@ -139,29 +136,13 @@ export function isEncrypted({ all }: ProjectFiles, path: string): boolean {
   return isVaultText(readSource(all, path)?.text ?? '');
 }
 
-export interface ProjectFiles {
+export interface ProjectFiles extends ProjectPaths {
   /** All files, also those outside the project. */
   readonly all: Files;
-  readonly system: System;
-  /** A path with its symbolic links resolved. This and the next three also answer for a path outside the project. */
-  readonly realPath: (path: string) => string;
-  readonly exists: (path: string) => boolean;
-  readonly isFile: (path: string) => boolean;
-  readonly isFolder: (path: string) => boolean;
   /** The file, if its text passes the test and it may be read. */
   readIf(path: string, test?: TextTest): Source | undefined;
   /** Parses the file if its text passes the test. Every value of an encrypted file is sensitive. */
   parseIf(path: string, test?: TextTest): ParsedFile;
-  /** All files below a folder, except hidden ones that are no templates. */
-  readonly listFiles: (folder: string) => readonly string[];
-  /** The names in a folder, without hidden ones. */
-  listNames(folder: string): readonly string[];
-  /** Whether the path, with its links resolved, is in the project or in installed content. */
-  readonly admits: (path: string) => boolean;
-  /** Whether the path is in the project, even as part of a collection. */
-  readonly isOwn: (path: string) => boolean;
-  /** Whether the path is outside the project, or in a collection. */
-  isInstalled(path: string): boolean;
   /** Records a gap. Equal calls return the same object. */
   readonly note: (kind: Gap['kind'], name: string, span: Span, message: string) => Gap;
   /** Like `note`, for a gap with further fields. */
@@ -173,7 +154,10 @@ export interface ProjectFiles {
    * gap.
    */
   decrypt(openKeyring: () => Decrypter): Promise<boolean>;
-  /** Keeps a result that depends on the content of files, until `decrypt` changes any. */
+  /**
+   * Keeps a result that depends on the content of files, until `decrypt` changes any. `owner` is the whole key, so each
+   * owner must be used for only one result, of one type.
+   */
   keep<T>(owner: object, compute: () => T): T;
 }
 
@@ -194,7 +178,8 @@ export function openProjectFiles(
   roots: readonly string[],
   isInInstalled: (path: string) => boolean = () => false,
 ): ProjectFiles {
-  const boundary = openBoundary(all.system, roots, isInInstalled);
+  // `paths.admits` says whether a path may be read.
+  const paths = openProjectPaths(all.system, roots, isInInstalled, maxEntries);
   const gaps = new Map<string, Gap>();
   /** The content of each file that was read. `decrypt` replaces that of a vault file. */
   const contents = new Map<string, Content>();
@@ -208,27 +193,25 @@ export function openProjectFiles(
     gap: gapRecorder.keepGap(gapOfFile(all.system, kind, path, reason)),
   });
   const parse = (path: string, source: Source): ParsedFile => {
-    if (!boundary.admits(path)) return withGap('outside', path, 'is outside the project');
+    if (!paths.admits(path)) return withGap('outside', path, 'is outside the project');
     const result = all.parse(source);
     if (!result.ok) return withGap('invalid', path, describeError(result.error));
     const isSecret = vaultFiles.has(path) || all.isUnlocked(path);
     return { root: isSecret ? asSensitive(result.value) : result.value };
   };
   return {
-    ...boundary,
-    ...openFolders(all.system, boundary.admits),
+    ...paths,
     all,
-    ...wrapSystem(all.system),
     ...gapRecorder,
     keep: <T>(owner: object, compute: () => T) => memo(keptResults, owner, compute) as T,
     readIf(path, test) {
       const source = contentOf(path);
-      return 'text' in source && passes(source, test) && boundary.admits(path) ? source : undefined;
+      return 'text' in source && passes(source, test) && paths.admits(path) ? source : undefined;
     },
     parseIf(path, test) {
       const source = contentOf(path);
       if (!('text' in source)) return withGap(source.kind, path, source.reason);
-      if (isVaultText(source.text) && boundary.admits(path)) {
+      if (isVaultText(source.text) && paths.admits(path)) {
         // Only a vault file is noted for `decrypt`, since no password opens a file of git-crypt.
         if (!isGitCryptText(source.text)) memo(vaultFiles, path, () => false);
         return withGap('encrypted', path, vaultFiles.has(path) ? 'is encrypted' : lockedByGitCrypt);
@@ -251,19 +234,6 @@ export function openProjectFiles(
       if (hasTriedAny) keptResults.clear();
       return hasTriedAny;
     },
-  };
-}
-
-/** The system, with the questions about a path that are asked of it most often. */
-function wrapSystem(
-  system: System,
-): Pick<ProjectFiles, 'system' | 'realPath' | 'exists' | 'isFile' | 'isFolder'> {
-  return {
-    system,
-    realPath: (path) => system.realPath(path),
-    exists: (path) => system.kindOf(path) !== undefined,
-    isFile: (path) => system.kindOf(path) === 'file',
-    isFolder: (path) => system.kindOf(path) === 'folder',
   };
 }
 
@@ -310,52 +280,6 @@ function readContent(all: Files, path: string): Content {
     default:
       return { kind: 'invalid', reason: `cannot be opened (${read.error.detail})` };
   }
-}
-
-/** The methods that say whether a path lies in the project or in installed content. */
-function openBoundary(
-  system: System,
-  roots: readonly string[],
-  isInInstalled: (path: string) => boolean,
-): Pick<ProjectFiles, 'admits' | 'isOwn' | 'isInstalled'> {
-  const prefixes = roots.map((folder) => join(folder, sep));
-  const isOwn = (path: string): boolean => {
-    const target = system.realPath(path);
-    return prefixes.some((folder) => target.startsWith(folder) || target + sep === folder);
-  };
-  return {
-    isOwn,
-    admits: (path) => isOwn(path) || isInInstalled(system.realPath(path)),
-    isInstalled: (path) =>
-      !isOwn(path) || classifyPath({ files: { system }, root: roots[0] }, path).isInCollections,
-  };
-}
-
-function openFolders(
-  system: System,
-  admits: (path: string) => boolean,
-): Pick<ProjectFiles, 'listFiles' | 'listNames'> {
-  const listVisibleNames = (folder: string): readonly string[] =>
-    system.listFolder(folder)?.filter((name) => !name.startsWith('.')) ?? [];
-  const listFilesBelow = (start: string): readonly string[] => {
-    const files: string[] = [];
-    // The list grows while it is read. `entered` keeps links to folders from leading in a circle.
-    const folders = [start];
-    const entered = new Set<string>();
-    for (const folder of folders)
-      for (const name of system.listFolder(folder) ?? []) {
-        if (!isVisible(start, folder, name)) continue;
-        const path = folder + sep + name;
-        if (files.length + folders.length > maxEntries) return files;
-        if (system.kindOf(path) !== 'folder') files.push(path);
-        else if (admits(path) && addIfNew(entered, system.realPath(path))) folders.push(path);
-      }
-    return files;
-  };
-  return {
-    listNames: oncePerKey(listVisibleNames),
-    listFiles: oncePerKey(listFilesBelow),
-  };
 }
 
 const maxNameLength = 300;

@@ -73,18 +73,22 @@ function resolveParts(variables: Variables, written: string, span: Span): Resolv
   let expandedCount = 0;
   // Gives the replacement for one template. `code` is what stands between its braces, and `text` is the text around it.
   const resolvePart = (code: string, text: string): string => {
+    // `replaceTemplates` passes empty code for statements such as `{% if %}`.
+    if (code === '') {
+      unknownParts.add(classifyStatements(variables, text, span));
+      return '{{  }}';
+    }
+    // A variable such as `file` above is expanded, unless its value is a secret.
     const value = /^\w+$/.test(code) ? nodeOf(read(variables, code)) : undefined;
     const isExpandable =
       value?.kind === 'string' && isTemplated(value.value) && !isSensitive(value);
     if (isExpandable && ++expandedCount <= maxExpanded) return resolve(value.value);
-    const result = code === '' ? notSet : variables.evaluate(templateAt(span, `{{ ${code} }}`));
+    const template = `{{ ${code} }}`;
+    const result = variables.evaluate(templateAt(span, template));
     const evaluated = onlyText(result);
     if (evaluated !== undefined) return evaluated;
-    // `replaceTemplates` passes empty code for statements such as `{% if %}`.
-    unknownParts.add(
-      code === '' ? classifyStatements(variables, text, span) : classify(variables, code, result),
-    );
-    return `{{ ${code} }}`;
+    unknownParts.add(classify(variables, code, result));
+    return template;
   };
   // The value of a variable is first tried as a whole. For `written` itself, the caller has tried that.
   const resolve = (text: string): string =>

@@ -110,6 +110,8 @@ function locateRole(
   );
   const subject = { name: written, span: node, noun: 'role' } as const;
   if (isTemplated(name)) return noteUnfound(files, 'templated', subject);
+  // The role is looked for on Ansible's search path, then in a submodule that is not checked out, which gives a gap,
+  // and last elsewhere in the project (`guessRole`). An empty name fits no folder.
   const onPath = name === '' ? undefined : findRole(files, name, search);
   const absent = onPath ? undefined : noteRoleInSubmodule(files, search.folder, subject);
   if (absent !== undefined) return absent;

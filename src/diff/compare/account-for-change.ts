@@ -73,6 +73,7 @@ export function accountForChange(
     (file) => !claimed.has(file.new),
   );
   const withComparedTasks = coverages.filter(({ evidence }) => evidence !== undefined);
+  // The files that steps 1 and 3 check: all changed files of these inventories, and the unclaimed ones.
   const changed = distinctFiles([
     ...withComparedTasks.flatMap(({ claims }) => claims.all),
     ...unclaimed,

@@ -89,19 +89,8 @@ export async function comparePlaybooks(
   // Tasks are compared in any case if the user asks for them, or if a file that plays may read has changed.
   const needsTasks =
     options.asksForTasks || uncomparedFiles.length > 0 || mayBeReadByPlays(sides, changed, claims);
-  // The hosts with any change, even if that is only a new order of keys.
-  const touchedHosts = collectHosts([...diff.changes, ...diff.reordered]);
-  // A variable that no host of the inventory gets may reach a play through `localhost`, `group_by` or `vars_files`.
-  const editsVariables =
-    touchedHosts.size + changed.owners.length > 0 || listEditedGroups(sides).length > 0;
-  // A play with a `service` is generated from a typed inventory (this tool's own format), and is in no playbook.
-  const hasPlaybooks = (): boolean =>
-    sides.new.project().plays.some(({ service }) => service === undefined);
-  // Two different inventories, such as staging and production, would differ in nearly all tasks.
-  const isComparable = isOneInventory || diff.changes.length === 0;
-  // Tasks that only changed variables may reach are compared unasked, but only up to a limit.
-  const mayReachTasks = !needsTasks && isComparable && editsVariables && hasPlaybooks();
-  const comparesTasks = needsTasks || (mayReachTasks && fitsLimit(sides.new, [...touchedHosts]));
+  const tasks = decideOnTasks(sides, diff, changed, { needsTasks, isOneInventory });
+  const comparesTasks = tasks === 'compare';
   // The count in the review leaves out the hosts with only a new order of keys.
   const changedHosts = collectHosts(diff.changes);
   const hosts = {
@@ -119,19 +108,46 @@ export async function comparePlaybooks(
       changed,
       claims,
       comparesTasks,
-      omitsTasks: mayReachTasks && !comparesTasks,
+      omitsTasks: tasks === 'too many',
     },
     diagnostics: findings.warnings,
   };
 }
 
-/** Sorts the files that may have changed by what compares them: the inventory, the variables of plays, or the tasks. */
+/** Unless the tasks are needed in any case, they are compared only for changed variables, and only up to a limit. */
+function decideOnTasks(
+  sides: Both<PlaySide>,
+  { changes, reordered }: Diff,
+  { owners }: ChangedFiles,
+  { needsTasks, isOneInventory }: Record<'needsTasks' | 'isOneInventory', boolean>,
+): 'compare' | 'skip' | 'too many' {
+  // The hosts with any change, even if that is only a new order of keys.
+  const touchedHosts = collectHosts([...changes, ...reordered]);
+  // A variable that no host of the inventory gets may reach a play through `localhost`, `group_by` or `vars_files`.
+  const editsVariables =
+    touchedHosts.size + owners.length > 0 || listEditedGroups(sides).length > 0;
+  if (needsTasks) return 'compare';
+  if (!editsVariables) return 'skip';
+  // Two different inventories, such as staging and production, would differ in nearly all tasks.
+  if (!isOneInventory && changes.length > 0) return 'skip';
+  // There are no playbooks. A play with a `service` is generated from a typed inventory (this tool's own format).
+  if (sides.new.project().plays.every(({ service }) => service !== undefined)) return 'skip';
+  return fitsLimit(sides.new, [...touchedHosts]) ? 'compare' : 'too many';
+}
+
+/**
+ * Sorts `all` files that may have changed by what compares them:
+ *
+ *     hosts.ini             `sources`: a part of the inventory, which is compared already
+ *     group_vars/web.yml    `owners`: the groups and hosts with changed variables files, here `web`
+ *     README.md             `differing`: any other file whose bytes differ
+ *     site.yml              `differing`, and also `reachable`, since a play or the inventory may use it
+ */
 function sortChangedFiles(
   sides: Both<PlaySide>,
   inGit: readonly string[],
 ): ComparedPlaybooks['changed'] {
   const all = listChanged(sides, inGit);
-  // The *owners* are the groups and hosts whose files in `group_vars` or `host_vars` have changed.
   const owners = findChangedOwners(sides);
   const files = filesOfSides(sides);
   // `listCandidates` leaves out the files that are compared as parts of the inventory, or as variables of these owners.
@@ -139,7 +155,6 @@ function sortChangedFiles(
   // Without any owners, it leaves out only the parts of the inventory.
   const outsideInventory = new Set(listCandidates(sides, [], all));
   const sources = all.filter((file) => !outsideInventory.has(file));
-  // The `reachable` files are the differing ones that a play or the inventory may use.
   return { all, owners, differing, reachable: listReachable(sides, differing), sources };
 }
 

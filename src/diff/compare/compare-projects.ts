@@ -109,9 +109,12 @@ export async function compareProjects(
     mayReachCreatedHosts: comparesTasks && mayReachCreatedHosts(sides.new, diff.changes),
     doubts: [...ofTasks.doubts, ...listProjectDoubts(sides, playbooks, bumps)],
   };
-  const forLint = findsWarnings && { openLinter, machine: analysis.files, origins, loaded };
-  const warnings = forLint
-    ? await listWarnings(sides, forLint, { comparison, changed, ofCalls })
+  const warnings = findsWarnings
+    ? await listWarnings(
+        sides,
+        { openLinter, machine: analysis.files, origins, loaded },
+        { comparison, changed, ofCalls },
+      )
     : undefined;
   // A file is `unpicked` if it only fits a computed name such as `{{ os }}.conf`, and no host gets it. It then does not
   // count as used after all.

@@ -184,7 +184,14 @@ function createWasSetTest(old: Side, hosts: readonly ResolvedHost[]): Baseline['
     );
 }
 
-/** Returns a function that compares one added host. All hosts that it gets have the same tags as `example`. */
+/**
+ * Returns a function that compares one added host. All hosts that it gets have the same tags as `example`. If `db2`
+ * replaces `db1`, a difference may come from their tag or from the host:
+ *
+ *     old                      new
+ *     db: {pg_version: 15}     db: {pg_version: 16}    counts, unless `db2` sets `pg_version` itself
+ *     db1: {port: 5432}        db2: {port: 5433}       counts, unless another removed host had another `port`
+ */
 function createComparer(
   baseline: Baseline,
   example: ResolvedHost,
@@ -263,6 +270,7 @@ function compareVariable(
   current: readonly Layer[],
   name: string,
 ): readonly LayerDifference[] {
+  // `foldValue` gives the value that the layers make together, and `explainLeaves` the layers that win at a path.
   const findLayer = (layers: readonly Layer[], keys: readonly string[]): Layer | undefined =>
     explainLeaves(layers, keys)
       .find(({ winners }) => winners.length > 0)

@@ -88,10 +88,11 @@ export function findExposure(sides: Both<Side>, differences: readonly Difference
     // A host gets a value with fewer secrets on this side than on the other.
     return (
       hasSecrets &&
-      differences.some(
-        ({ [side]: value, [otherOf(side)]: counterpart }) =>
-          value && counterpart && countEncrypted(value) < countEncrypted(counterpart),
-      )
+      differences.some((values) => {
+        const value = values[side];
+        const counterpart = values[otherOf(side)];
+        return value && counterpart && countEncrypted(value) < countEncrypted(counterpart);
+      })
     );
   };
   const definitions = {
@@ -139,11 +140,12 @@ export function hasOwn(secrets: readonly PlacedSecret[], others: readonly Placed
  *     url: "db://app:{{ password }}@db1"
  */
 function secretTest(candidates: readonly Candidate[]): (candidate: Candidate) => boolean {
-  // Maps each word to the variables whose templates have it. The key `undefined` has the variables with a secret itself.
+  // Maps each word to the variables that have it. A secret itself has the word `undefined`, so the example gives
+  // `undefined` → `password`, and `password` → `url`.
   const readers = new Map<string | undefined, string[]>();
   for (const { word, variable } of candidates) memo(readers, word, () => []).push(variable);
-  // The search starts at the variables with a secret and at the names of external secrets, and goes on to their
-  // readers. `undefined` stays in the result, so a candidate without a word always passes.
+  // The search follows these arrows from `undefined`, and from the names of external secrets. Its result includes the
+  // starts, so a secret itself always passes. `safeName` gives the name under which a template reads a variable.
   const starts = [
     undefined,
     ...[...readers.keys()].filter((word) => externalSecret.test(word ?? '')),

@@ -74,7 +74,8 @@ export function compareGroupVariables(
     old: new Map([...oldVariables].map(([group, variables]) => [rename(group), variables])),
     new: findComparedVariables(current, carriesVars, (group) => groupsWithHosts.has(group)),
   };
-  // An edit counts as shown if some change of a host has the name of its variable, and some has its position.
+  // If `port: 80` becomes `81` in the `vars` of a tag, the hosts of the tag have a change of `port` at that position,
+  // and the group needs none. The name and the position need not come from the same change.
   const shownNames = new Set(
     hostChanges.map(({ keys }) => variableName(keys[0] ?? '', current.inventory.ansible)),
   );

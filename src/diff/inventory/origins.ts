@@ -111,6 +111,7 @@ function explainOtherWinner(
   if (current === undefined) return old && createCause(old, hasLeft(old) ? 'left' : 'silent');
   if (hasJoined(current)) return createCause(current, 'joined');
   if (old && hasLeft(old)) return createCause(old, 'left');
+  // The new winner did not set the value on the old side, so an edit has added it there.
   if (old === undefined || !contributesTo(leaves.old, current))
     return createCause(current, 'edited');
   // The new winner lost on the old side. Either it has overtaken the old winner, or the old winner has dropped the
@@ -185,7 +186,8 @@ function createLayerLister({ resolved }: Side): (host: ResolvedHost) => readonly
 
 /**
  * A value such as `${network.vpc_id}` changes without an edit if its upstream does. Returns a function that lists the
- * references with another result in a value. The list is empty if the text of the value was edited.
+ * references with another result in a value. The list is empty if the text of the value was edited. The `uses` of a
+ * side are all its references.
  */
 function createReferenceComparer(
   sides: Both<Side>,

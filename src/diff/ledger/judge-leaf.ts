@@ -169,8 +169,9 @@ export function isExtractedOrTemplate(
   const computes = ({ value, role }: Leaf): boolean => role === 'condition' || isTemplate(value);
   const rivals = counterparts.listRivals(unit, leaf);
   if (computes(leaf)) return rivals.length > 0;
-  // The leaf is a literal. If its rival just reads a variable that the change adds or edits, that variable must have
-  // this literal or a template as a value.
+  // The leaf is a literal, such as `/etc/motd`. If its rival just reads a variable, such as `motd_path`, and the change
+  // adds or edits that variable, one of its values must be this literal or a template. `counterparts.variables` has
+  // only the edited variables, so `values` is undefined for any other rival, which then counts.
   return rivals.filter(computes).some((rival) => {
     // `spell` gives a normal form of the value, which is `template {{motd_path}}` for `"{{ motd_path }}"`.
     const [, name = ''] = /^template \{\{(\w+)\}\}$/.exec(spell(rival)) ?? [];
@@ -201,6 +202,7 @@ function changesOnlyScope(
   const affectsGathering =
     leaf.scope === 'role entry' && !evidence.listSurroundings(unit).some(gathersNothing);
   const equivalentScopes = scopes.filter((scope) => scope !== 'play' || !affectsGathering);
+  // The keyword has moved if the other side has it, with the same value, in one of these scopes.
   if (equivalentScopes.some((scope) => counterparts.survives(unit, { ...leaf, scope })))
     return true;
   // Otherwise the keyword must repeat an inherited value, or the default if none is inherited.

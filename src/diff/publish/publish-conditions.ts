@@ -49,11 +49,14 @@ export function publishWhen(
   conditions: Both<readonly string[]>,
   hiding: HidingRules,
 ): string | undefined {
-  // A string of a `when` may be the plain text of a secret only if a variable has taken its place. So a side stays
-  // redacted only if the other side has a new name, which is a word that starts with no quote.
+  // A string of a `when` may be the plain text of a secret only if a variable has taken its place:
+  //
+  //     key == 'abc'  →  key == vault_key    the old side stays redacted, since the new side has a new name
+  //     key == 'abc'  →  key == 'xyz'        neither side does
   const unsharedTokens = keepUnshared<string>(
     mapBoth(conditions, (codes) => codes.join(' ').match(stringOrName) ?? []),
   );
+  // A token that starts with no quote is a name.
   const redactedSides = new Set(
     [...hiding.redactedSides].filter((key) =>
       unsharedTokens[otherOf(key)].some((token) => /^\w/.test(token)),

@@ -116,7 +116,8 @@ export function publishName(
     const copies = findCopies(shown, value.text);
     const code = inBrackets(value.written);
     // If the value appears only where the template puts it, just the value is replaced. If it has other copies, each is
-    // hidden with the word around it, since the rest of a known word would give the value away.
+    // hidden with the word around it, since the rest of a known word would give the value away. With the secret `con`,
+    // `/etc/{{ pw }}/config` would otherwise show `fig` after the code.
     const isOnlyInPlace = copies.length <= values.filter(({ text }) => text === value.text).length;
     shown = isOnlyInPlace
       ? shown.replaceAll(value.text, () => code)

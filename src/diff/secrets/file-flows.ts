@@ -95,7 +95,12 @@ export const readFlows = /* @__PURE__ */ oncePerObject((file: TemplatedFile): Fi
   const definitions: OffsetRange[] = [];
   /**
    * Collects the flows, loops and definitions in a part of the YAML. `target` is the path of the variable that `value`
-   * defines, such as `['db', 'pass']`. It is undefined in tasks and plays.
+   * defines. It is `[]` for the whole file, and undefined in tasks and plays:
+   *
+   *     - loop: "{{ users }}"       the task has no target, and gives a loop
+   *       vars:                     the keys below start new paths
+   *         db:                     ['db']
+   *           pass: "{{ pw }}"      ['db', 'pass'], which gives a flow from `pw`
    */
   const visit = (value: Outline, target: ValueKeys | undefined): void => {
     if (target === undefined) pushAll(loops, listLoops(value, outputs, secretsIn));
@@ -117,7 +122,8 @@ export const readFlows = /* @__PURE__ */ oncePerObject((file: TemplatedFile): Fi
   };
   if (!isTemplate(file)) visit(outlineTokens(filled, scanTokens(filled)), []);
   // The variable `api_token: "ci-{{ region }}"` is a secret, but that does not make `region` one. So a secret that is a
-  // whole definition counts only if its last word has nothing but outputs.
+  // whole definition counts only if its last word has nothing but outputs. The definition may start one character
+  // before the secret, with its quote.
   const isComposed = (secret: OffsetRange): boolean =>
     overlappingRanges(definitions, secret).some(({ start }) => start >= secret.start - 1) &&
     !outputs.endsWithOutputs(secret);

@@ -95,11 +95,11 @@ export function describeAmbiguity({ cwd }: System, folder: string): GitFailure {
  * this side. Undefined if they are typed only on this side.
  */
 export function borrowEnvironment({ system }: Files, other: Environment): Environment | undefined {
-  const sources = other.typed.length > 0 ? other.typed : other.sources;
-  const formatHere = findFormat(system, sources);
-  if (formatHere === 'typed' && other.typed.length === 0) return undefined;
-  const typed = formatHere === 'ordinary' ? [] : other.typed;
-  return { ...other, sources: typed.length > 0 ? other.sources : sources, typed };
+  if (other.typed.length === 0)
+    return findFormat(system, other.sources) === 'typed' ? undefined : other;
+  // A source that is typed on the other side may be ordinary on this one. It is then read without the other sources.
+  const isOrdinaryHere = findFormat(system, other.typed) === 'ordinary';
+  return isOrdinaryHere ? { ...other, sources: other.typed, typed: [] } : other;
 }
 
 /**

@@ -135,6 +135,8 @@ async function readSnapshots(
     // A working tree that Git sees just as it is needs no tree, and shares the analysis of the machine.
     const isPlainDisk = revision === undefined && !ignoresFiles && workTree === disk;
     if (isPlainDisk) return snapshot;
+    // The tree starts from what Git has or would commit. The files of `-e @FILE` are laid over that, and then the roles
+    // and collections that are installed in ignored folders.
     const withExtraFiles = revision
       ? withFilesOfDisk(revision, workTree, untrackedExtraFiles)
       : withFilesOfDisk(hideIgnored(workTree, isIgnored), workTree, new Set(listExtraFiles(files)));

@@ -26,8 +26,14 @@ import { type Owner, listEntriesOfAll } from './owners.js';
 import { liesIn } from '../../ansible/files/path-kind.js';
 
 /**
- * Returns the names of the switches. A variable whose value changes is never a switch, since the review is to show what
- * that change does. A new variable may be one. `owners` are the groups and hosts that have variables, as in `group_vars`.
+ * Returns the names of the switches. A variable with a default is one in three cases:
+ *
+ *     tls: false      when: tls               a guard reads it, and its default is off
+ *     tier: silver    when: tier == "gold"    an edited file compares it with a text, or an edited condition reads it
+ *     database: {}    "{{ database.host }}"   only the edited text reads it, and its default is a mere placeholder
+ *
+ * A variable whose value changes is never a switch, since the review is to show what that change does. A new variable
+ * may be one. `owners` are the groups and hosts that have variables, as in `group_vars`.
  */
 export function findSwitches(
   sides: Both<PlaySide>,
@@ -50,12 +56,10 @@ export function findSwitches(
       listIdentifiers,
     ),
   );
-  // The names that an edited condition reads, or that an edited file compares with a text, as in `tier == "gold"`.
   const switchesWithAnyDefault = new Set([
     ...editedGuards.flatMap(listComparedNames),
     ...edited.conditionWords,
   ]);
-  // A switch is read by a guard or by the edited text, and has a default.
   const candidates = new Set([...namesInGuards, ...edited.readWords]);
   const roleDefaults = (candidates.size === 0 ? [] : listRoles(project).installed).flatMap((role) =>
     readDefaults(project, role),
@@ -67,9 +71,8 @@ export function findSwitches(
   return [...candidates].filter((name) => {
     const value = defaultByName.get(name);
     if (value === undefined || neverSwitches.has(name)) return false;
-    // A variable that no guard reads is a switch only if its default is a mere placeholder.
-    if (!namesInGuards.has(name)) return isPlaceholder(value);
-    return isOff(value) || switchesWithAnyDefault.has(name);
+    if (namesInGuards.has(name)) return isOff(value) || switchesWithAnyDefault.has(name);
+    return isPlaceholder(value);
   });
 }
 

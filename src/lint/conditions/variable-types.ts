@@ -66,42 +66,45 @@ export function openVariableTypes(
     const reader = { source, owners, seesOwnResult: keyword !== 'when' };
     const byPath = new Map<string, readonly PossibleType[]>();
     let reads = 0;
-    // `depth` counts the variables through which the look-up has come.
+    // `depth` counts the variables through which the look-up has come. For `when: tls` with `tls: "{{ site.tls }}"`,
+    // the path `tls` is looked up at depth 0, and `site.tls` at depth 1. The cache belongs to these conditions alone,
+    // so its key needs no task or file.
     const lookUpAt =
       (depth: number): LookUp =>
       (path) =>
-        memo(byPath, JSON.stringify([depth, path]), () => {
-          const [name, ...keys] = withoutHostvars(path);
-          if (depth > maxDepth || ++reads > maxReads) return unknown;
-          // `lookInto` takes one key, and gives the types under it. The variable is one that Ansible sets, the item of
-          // the loop, or one that the project defines.
-          const ofAnsible = findOwnType(name);
-          if (ofAnsible !== undefined) return keys.reduce(lookInto, ofAnsible);
-          const lookUpDeeper = lookUpAt(depth + 1);
-          if (name === findItemName(task))
-            return unlessMixed(keys.reduce(lookInto, ofItems(task, lookUpDeeper)));
-          const definitions = listDefinitions(name, source.path);
-          if (definitions === undefined) return unknown;
-          const typesOf = (definition: Definition): readonly PossibleType[] =>
-            ++reads > maxReads
-              ? unknown
-              : keys.reduce(lookInto, ofDefinition(name, definition, lookUpDeeper));
-          // True if the condition itself reads the variable of its own host. A value in `hostvars`, or one that another
-          // value needs, may have been set for another host or task, so it need not reach this task.
-          const isDirect = depth === 0 && path[0] === name;
-          // `chooseDefinitions` keeps the definitions that can reach the task, and `weighValues` marks the types of
-          // those that may lose. It can ask the three questions below.
-          return weighValues(chooseDefinitions(project, definitions, reader, name), typesOf, {
-            // From which places may each host get the value at this task?
-            listCandidates: () =>
-              listCandidates(project, hosts && playsOf(project, hosts), task ?? value, name),
-            // May one playbook load both the definition and the file of the condition?
-            runsWith: (definition) => runsWith(definition, source),
-            // Does a play, role or task set it, without the text alone showing that this task gets it?
-            needsRun: (definition) =>
-              isDirect && isOfPlays(definition) && !isAtHand(project, definition, reader),
-          });
-        });
+        memo(byPath, JSON.stringify([depth, path]), () => findTypes(path, depth));
+    const findTypes = (path: VariablePath, depth: number): readonly PossibleType[] => {
+      const [name, ...keys] = withoutHostvars(path);
+      if (depth > maxDepth || ++reads > maxReads) return unknown;
+      // `lookInto` takes one key, and gives the types under it. The variable is one that Ansible sets, the item of
+      // the loop, or one that the project defines.
+      const ofAnsible = findOwnType(name);
+      if (ofAnsible !== undefined) return keys.reduce(lookInto, ofAnsible);
+      const lookUpDeeper = lookUpAt(depth + 1);
+      if (name === findItemName(task))
+        return unlessMixed(keys.reduce(lookInto, ofItems(task, lookUpDeeper)));
+      const definitions = listDefinitions(name, source.path);
+      if (definitions === undefined) return unknown;
+      const typesOf = (definition: Definition): readonly PossibleType[] =>
+        ++reads > maxReads
+          ? unknown
+          : keys.reduce(lookInto, ofDefinition(name, definition, lookUpDeeper));
+      // True if the condition itself reads the variable of its own host. A value in `hostvars`, or one that another
+      // value needs, may have been set for another host or task, so it need not reach this task.
+      const isDirect = depth === 0 && path[0] === name;
+      // `chooseDefinitions` keeps the definitions that can reach the task, and `weighValues` marks the types of
+      // those that may lose. It can ask the three questions below.
+      return weighValues(chooseDefinitions(project, definitions, reader, name), typesOf, {
+        // From which places may each host get the value at this task?
+        listCandidates: () =>
+          listCandidates(project, hosts && playsOf(project, hosts), task ?? value, name),
+        // May one playbook load both the definition and the file of the condition?
+        runsWith: (definition) => runsWith(definition, source),
+        // Does a play, role or task set it, without the text alone showing that this task gets it?
+        needsRun: (definition) =>
+          isDirect && isOfPlays(definition) && !isAtHand(project, definition, reader),
+      });
+    };
     return lookUpAt(0);
   };
 }

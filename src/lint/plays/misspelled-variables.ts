@@ -46,7 +46,7 @@ export function findMisspelled(
   const findTwinRead = oncePerKey((twin) => findRead(files, twin));
   const isUnread = unreadTester(files);
   const mayRunMissingRole = missingReaderTester(project, hosts);
-  const hasKnownWords = wordTester(project);
+  const findExcuse = excuseFinder(files);
   const checkTwin = (variable: Variable, twin: string): UnreadFinding | [] => {
     const { name, layer, entry } = variable;
     // Both names are meant if one is the private form of the other, or if the value reads the twin.
@@ -56,22 +56,16 @@ export function findMisspelled(
     if (twinRead === undefined) return [];
     // `name-pairs.ts` joins the findings that have the same pair of names.
     const pair = { unread: name, meant: twin, mayBeRead: mayRunMissingRole(variable) };
-    // Such as `ntp_servers`, if the role `ntp` is missing.
-    const isNamedAfterMissingRole = isOfMissingRole(project, name);
-    // A missing role is no excuse if an installed role reads the twin and nothing sets it, which is what
-    // `openUnsetReads` finds. A variable that is named after the missing role keeps the excuse.
-    const missingRoleMayRead =
-      pair.mayBeRead && (isNamedAfterMissingRole || openUnsetReads(files).find(twin) === undefined);
-    // The name is plausible as one that the missing role reads, unless it has a word that the project has nowhere else.
-    const isPlausibleForMissingRole = missingRoleMayRead && hasKnownWords(name, twin);
-    if (isPlausibleForMissingRole && isNamedAfterMissingRole) return [];
+    // The excuse is that a missing role may read the variable.
+    const excuse = findExcuse(name, twin, pair.mayBeRead);
+    if (excuse === 'full') return [];
     // Whoever sets both names in one place has not confused them.
-    const mayBeMeant = isPlausibleForMissingRole || findEntry(layer.vars, twin) !== undefined;
+    const mayBeMeant = excuse === 'good' || findEntry(layer.vars, twin) !== undefined;
     // A name that may be meant gets a hint in the inventory, and nothing in a play or role.
     if (mayBeMeant && !isOfInventory(layer)) return [];
-    // The missing role may read even an implausible name, unless that stands among the variables of another role.
+    // A weak excuse does not count among the variables of another role.
     const mentionsMissingRole =
-      isPlausibleForMissingRole || (missingRoleMayRead && !layer.kind.startsWith('role_'));
+      excuse === 'good' || (excuse === 'weak' && !layer.kind.startsWith('role_'));
     const message = `nothing reads \`${name}\`${mentionsMissingRole ? ', unless a role that is not installed does' : ''}`;
     const finding = reportUnread(entry, message, twin, twinRead);
     if (mayBeMeant || mentionsMissingRole) return { diagnostic: asHint(finding), pair };
@@ -98,6 +92,26 @@ export function findMisspelled(
           .slice(0, 1),
       )
   );
+}
+
+/**
+ * Returns a function that says how well a missing role explains that nothing reads `name`. `mayRun` is true if such a
+ * role may get the variable.
+ */
+function excuseFinder(
+  files: LintedFiles,
+): (name: string, twin: string, mayRun: boolean) => 'weak' | 'good' | 'full' | undefined {
+  const hasKnownWords = wordTester(files.project);
+  return (name, twin, mayRun) => {
+    // Such as `ntp_servers`, if the role `ntp` is missing.
+    const isNamedAfterRole = isOfMissingRole(files.project, name);
+    if (!mayRun) return undefined;
+    // An installed role reads the twin and nothing sets it, so the twin was probably meant.
+    if (!isNamedAfterRole && openUnsetReads(files).find(twin) !== undefined) return undefined;
+    // The name has a word that the project has nowhere else, such as `clinets`.
+    if (!hasKnownWords(name, twin)) return 'weak';
+    return isNamedAfterRole ? 'full' : 'good';
+  };
 }
 
 /** Reports an entry that nothing reads, and suggests the name `meant`, which is read at `span`. */

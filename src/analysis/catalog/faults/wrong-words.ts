@@ -119,7 +119,7 @@ function listLiterals(value: Argument | undefined): readonly string[] {
 
 /**
  * A wrong filter or test in the arguments, or in the first condition of `assert` and of each keyword that judges the
- * result.
+ * result, such as `failed_when`. A later condition of a list is left out, since Ansible may never get to it.
  */
 const findWrongPluginInTask = oncePerObject((step: TaskStep): WrongWord | undefined => {
   const { entries, freeForm } = callOf(step.task);

@@ -8,7 +8,7 @@
  * If only a run knows the name, each file that fits it is entered as a *guess*.
  */
 import { itemAt, addIfNew } from '../../../base/data/arrays.js';
-import { memo, oncePerObject } from '../../../base/data/memo.js';
+import { oncePerObject } from '../../../base/data/memo.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { keyOfOrigin } from '../../playbooks/describe-read.js';
 import { mapsOf } from '../../playbooks/fields.js';
@@ -44,9 +44,9 @@ import { isSelected } from '../tags.js';
 import type { Doubts, Scope, Stretch, TaskStep, Walker } from '../trace.js';
 import { exposeTarget } from './expose.js';
 import { findTargets, type Choice, type Target } from './find-targets.js';
-import { groupedBy } from '../../../base/data/grouped-by.js';
 import { keyOfRoles } from '../role-scope.js';
 import { listVarsOf } from '../written-layers.js';
+import { listBranches, type Branch } from './list-branches.js';
 
 /**
  * `step` is the including task at its place in a play. Its `scope` has the conditions and variables that it inherits.
@@ -97,7 +97,8 @@ function choose(step: TaskStep, isImport: boolean): Decided<Choice> {
   const describe = ({ targets, isKnown, gaps }: Choice): string =>
     [isKnown, ...targets.map(({ key }) => key), ...gaps.map(({ name }) => name)].join('\n');
   if (!isFixed(task)) return decideNow(step, decide, describe);
-  // A task without a template or loop is resolved once, and cached, for each chain of roles around it.
+  // A task without a template or loop reads no variable, so only the places that are searched decide its target. These
+  // make the key of the cache: the search for roles, the folder of the playbook, and the roles around the task.
   const { keep, sharing } = run.interpreter;
   const key = [...[scope.search, play.folder].map(sharing.numberOf), keyOfRoles(step)].join();
   return keep(task, key, () => forAllHosts(decide(noHost)));
@@ -111,73 +112,6 @@ const isFixed = oncePerObject(
     !containsTemplate(task.args),
 );
 
-/** One file or role in one iteration, and the hosts that take it. */
-interface Branch {
-  readonly target: Target;
-  /** For each host's list of choices that leads here, the choice of this iteration. */
-  readonly choices: Map<readonly Choice[], Choice>;
-  /** True if the loop is not known, so that a host may enter it any number of times. */
-  readonly repeats: boolean;
-  /** Undefined if all hosts of the step take it. */
-  hosts?: Set<string>;
-  /** True if it is a guess for at least one of its hosts. */
-  isGuess: boolean;
-}
-
-/** For each iteration, the branches among which a host chooses. */
-const listBranches = oncePerObject(
-  ({ classes }: Decided<Choice>): readonly (readonly Branch[])[] => {
-    const iterations = new Map<number, Map<string, Branch>>();
-    for (const list of classes.keys())
-      for (const choice of list) {
-        // The iteration that stands for a whole unknown loop comes first.
-        const repeats = choice.iteration.anyItem !== undefined;
-        const branches = memo(
-          iterations,
-          repeats ? -1 : choice.iteration.index,
-          () => new Map<string, Branch>(),
-        );
-        for (const target of choice.targets)
-          memo(branches, target.key, () => ({
-            target,
-            choices: new Map(),
-            repeats,
-            isGuess: false,
-          })).choices.set(list, choice);
-      }
-    return [...iterations]
-      .sort(([a], [b]) => a - b)
-      .map(([, byKey]) => {
-        const branches = [...byKey.values()];
-        shareFromFiles(branches);
-        for (const branch of branches) {
-          const lists = [...branch.choices.keys()];
-          if (lists.length < classes.size)
-            branch.hosts = new Set(lists.flatMap((list) => classes.get(list) ?? []));
-          branch.isGuess = [...branch.choices.values()].some(isCandidate);
-        }
-        return branches;
-      });
-  },
-);
-
-/** Whether the choice is a guess: its name is not known, or its item only may be in the loop. */
-function isCandidate({ isKnown, iteration }: Choice): boolean {
-  return !isKnown || (iteration.isGuess && iteration.anyItem === undefined);
-}
-
-/**
- * In older versions, such as 2.18, all hosts that include a role get the `tasks_from` and `vars_from` of one of them.
- * So if a role has several branches, each of their hosts becomes a possible host of all of them.
- */
-function shareFromFiles(branches: readonly Branch[]): void {
-  for (const ofRole of groupedBy(branches, ({ target }) => target.use?.role.path).values()) {
-    const choicesOfRole = ofRole.length < 2 ? [] : ofRole.flatMap(({ choices }) => [...choices]);
-    for (const [list, choice] of choicesOfRole)
-      for (const { choices } of ofRole) choices.set(list, { ...choice, isKnown: false });
-  }
-}
-
 /**
  * The scope inside a branch, with the condition that a host takes it. Unlike that of an import, the `when` of an
  * include is judged only here.
@@ -189,7 +123,8 @@ function scopeInBranch(
   stretch: Stretch,
 ): Scope {
   const { share } = step.run.interpreter.sharing;
-  // With `run_once`, only the first host includes anything.
+  // With `run_once`, only the first host includes anything. A play with a single host is exempt if `takesVisible` is
+  // set, as it is when the plays are followed to list their tasks and render their files.
   const isForFirstHost =
     step.task.action.startsWith('include') &&
     hasFlag(step, 'run_once') &&
@@ -208,6 +143,7 @@ function scopeInBranch(
   }, keyOfDoubts);
 
   const choices = [...branch.choices.values()];
+  // Unlike `branch.isGuess`, this is true only if no host of the branch knows the name.
   const isGuess = choices.every(({ isKnown }) => !isKnown);
   // The file is entered only because the name may be any at all, as with `{{ hook }}`.
   const isWild =
@@ -317,7 +253,7 @@ function toItemSource(
   const source = { kind: 'loop_var', from: mapAt(vars, [[name, node]]) } as const;
   const key = `item ${name} ${keyOfValue(node)} ${keyOfOrigin(node)}`;
   const isWhollyUnknown = node.kind === 'unknown' || containsTemplate(node);
-  // `takesVisible` is set when the plays are followed to list their tasks and render their files.
+  // If files are rendered (`takesVisible`), an item with an unknown part counts as unknown too.
   const isKnown = !isWhollyUnknown && !(takesVisible && hasUnknownPart(node));
   if (isKnown) return keep(step.node, key, () => source);
   // The renderer evaluates an unknown item again. `withRecipe` attaches the step and the index that it needs for that,

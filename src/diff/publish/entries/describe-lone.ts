@@ -60,8 +60,9 @@ export function describeLone(
 }
 
 /**
- * Marks the arguments of a lone call as added or removed, for an entry whose own sign does not say so. The line of an
- * edited `when`, which has a `key`, stays as it is.
+ * Puts `+` or `-` before the arguments of a lone call. An entry that only "may change" needs that, since its status
+ * does not say whether the call comes or goes. The line of an edited `when`, which has a `key`, stays as it is, and so
+ * do the lines of a call that both sides make.
  */
 export function signLines(
   { calls }: Difference,
@@ -72,13 +73,15 @@ export function signLines(
 }
 
 /**
- * Whether an item of a loop that only one side has may equal an item of the other side, because only a run knows one of
- * the two. `mayBeAnyItem` is true if only a run knows the list of the loop, which is a `loop` condition, or the name or
- * path in the call.
+ * Whether an item of a loop that only one side has may equal an item of the other side. If `loop: [alice]` becomes
+ * `loop: "{{ result.users }}"`, the call for `alice` may still be made.
  */
 function mayEqualOtherItem({ fellow }: Difference, call: Call): boolean {
   if (fellow === undefined) return false;
-  return mayBeAnyItem(call) ? hasCondition(call, 'loop') : mayBeAnyItem(fellow);
+  // `mayBeAnyItem` is true if only a run knows the list of the loop, or the name or path in the call. For the lone call
+  // itself, only an unknown list counts, which the call has as a `loop` condition.
+  if (mayBeAnyItem(call)) return hasCondition(call, 'loop');
+  return mayBeAnyItem(fellow);
 }
 
 /**

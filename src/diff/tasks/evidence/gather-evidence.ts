@@ -69,7 +69,8 @@ export function gatherEvidence(sides: Both<PlaySide>, request: EvidenceRequest):
   const allSteps = mapBoth(sides, (_side, key) =>
     compared.playbooks.flatMap(({ stops }) => stops[key].map(({ step }) => step)),
   );
-  // The findings for the tasks, blocks and plays of the changed files, by their place. `kinds` has only changed files.
+  // The findings for the tasks, blocks and plays of the changed files, by their file and offset. `judgeNodes` passes
+  // over a node for which it gets no place, and `kinds` has only the changed files.
   const stepEvidence = mapBoth(sides, (side, key) => {
     const realPathOf = oncePerObject(({ path }: Source) => realPathOn(side, path));
     const placeOf = ({ source, start }: Span): string => keyOfPlace(realPathOf(source), start);
@@ -179,6 +180,7 @@ function listChoices({ project, files }: PlaySide): ReadonlySet<string> {
 function findGained(sides: Both<PlaySide>, { playbooks }: CatalogDiff): Evidence['gained'] {
   const gained = mapBoth(sides, () => new Set<string>());
   for (const { stops } of playbooks) {
+    // `identify` gives a file the same name on both sides, even in two copies of a project or for a renamed playbook.
     const byName = mapBoth(sides, (side, key) => {
       const paths = new Set(stops[key].map(({ step }) => step.node.source.path));
       return new Map(

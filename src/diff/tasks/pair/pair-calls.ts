@@ -42,7 +42,8 @@ export function pairCalls(
   const namesBySide = mapBoth(calls, (list) => new Set(list.map(({ call }) => nameOf(call))));
   // Each key function below gives equal texts for the calls to pair. To keep a call out of its round, it returns
   // `side`, which no call of the other side has.
-  // `looseKey` makes such a function from some parts of a call, and leaves out a call that lacks one of the parts.
+  // `looseKey` makes such a function from some parts of a call. A part that is undefined keeps the call out of the
+  // round, while `''` only stands for a part that need not match.
   const looseKey =
     (listParts: (call: Call) => readonly (string | undefined)[]) =>
     ({ call }: PlacedCall, side: SideKey): string => {
@@ -141,6 +142,8 @@ export function findMoves(
   const alwaysRuns = (call: Call): boolean =>
     call.conditions.length === 0 && call.module !== 'meta';
   const paired = pairs.filter(isOnBothSides);
+  // With `a` before `b` on the old side and after it on the new one, the first search finds the move if both always
+  // run. If one has a `when` that only a run decides, only the second search does.
   const certain = findMoved(
     paired.filter((pair) => alwaysRuns(pair.old.call) && alwaysRuns(pair.new.call)),
     alwaysRuns,

@@ -4,8 +4,8 @@
  *
  *     old                    new
  *     command: sync          command: sync
- *     command: start 80      -
  *     -                      command: start 81
+ *     command: start 80      -
  *
  * What is lined up are *stops*: the tasks, the starts of plays, roles and files, and other places at which a host may
  * do something, such as a missing role. Each stop has a `step`, which is its place in the run. Two stops share a row if
@@ -118,12 +118,15 @@ function toRows(stops: Both<readonly Stop[]>, pairs: readonly Row[]): readonly R
   const oldIndexOf = new Map(
     candidates.filter((_pair, at) => inOrder.has(at)).map(({ current, index }) => [current, index]),
   );
+  // Before each shared row come the stops that only the new side has, and then those that only the old side has.
+  // `nextOld` is the index of the first old stop without a row.
   const rows: Row[] = [];
   let nextOld = 0;
   const addOldUntil = (end: number): void => {
     for (; nextOld < end; nextOld++) rows.push({ old: stops.old[nextOld], new: undefined });
   };
   for (const stop of stops.new) {
+    // For a stop without an old counterpart, the end 0 adds nothing.
     addOldUntil(oldIndexOf.get(stop) ?? 0);
     rows.push({ old: oldIndexOf.has(stop) ? stops.old[nextOld++] : undefined, new: stop });
   }
