@@ -31,7 +31,6 @@ import { keyOfFiles, listTasks, type PlacedTask, indexScopes } from '../playbook
 import { containsTemplate } from '../templates/convert-value.js';
 import { findLookup } from '../jinja/read-access.js';
 import { listBoundNames } from '../jinja/read-statements.js';
-import { lastOfEach } from '../../base/data/distinct.js';
 import { listUses } from '../plays/role-scope.js';
 
 /** One way in which a file is rendered. */
@@ -97,10 +96,7 @@ function indexNamings(project: Project, role: string | undefined): NamingIndex {
   const scopes = role === undefined ? [...byRole.values()].flat() : (byRole.get(role) ?? []);
   for (const withSameFiles of groupedBy(scopes, keyOfFiles).values()) {
     // Scopes with the same files are read once, but each may inherit other `module_defaults`.
-    const inheritedDefaults = lastOfEach(
-      withSameFiles.map(findInheritedDefaults),
-      (defaults) => defaults?.start,
-    );
+    const inheritedDefaults = new Set(withSameFiles.map(findInheritedDefaults));
     for (const task of listTasks(project, withSameFiles[0], mayNameFile)) {
       for (const defaults of inheritedDefaults) addTask(index, task, defaults);
       addLookups(index, task);

@@ -60,7 +60,7 @@ export function judgeCall(
     unexpectedNames.find(({ name }) => old?.fault?.missingNames.includes(name) !== true) ??
     unexpectedNames[0] ??
     missingNames[0];
-  const isOld = once(() => failedBefore(sides.old, faulty, unexpectedNames));
+  const isOld = once(() => failedBefore(sides, faulty, unexpectedNames));
   // A fault is held against the change unless the play catches it, the play asks for the missing name, or the old side
   // failed too.
   const isNew =

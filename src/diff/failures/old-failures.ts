@@ -26,19 +26,20 @@ import { toNameScope } from '../plays/side-users.js';
 import type { MissingName } from '../model/task-changes.js';
 import type { FaultyCall } from '../tasks/differences.js';
 import { unite } from '../model/lists.js';
+import type { Both } from '../model/both.js';
 
 /**
  * `names` are the undefined variables of the call that its play does not *ask for*, with `mandatory` or an assertion.
  */
 export function failedBefore(
-  oldSide: PlaySide,
+  sides: Both<PlaySide>,
   faulty: FaultyCall,
   names: readonly MissingName[],
 ): boolean {
   const isExcused = ({ name }: MissingName): boolean =>
-    lackedName(faulty, name) || servesOtherEnvironment(oldSide, faulty, name);
+    lackedName(faulty, name) || servesOtherEnvironment(sides.new, faulty, name);
   return (
-    hasFailed(oldSide, faulty) ||
+    hasFailed(sides.old, faulty) ||
     (names.length > 0 && names.every(isExcused)) ||
     failedOnAllHosts(faulty)
   );
