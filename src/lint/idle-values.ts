@@ -33,18 +33,19 @@ type ValueEffect = 'used' | 'loses' | 'repeats';
 /** Yields findings, and `undefined` wherever the caller may pause. */
 export function* findIdleValues(linted: Linted): Generator<RuleFinding | undefined> {
   const { resolved } = linted.resolution;
-  // `trace.wins` has the entries that some host needs, and `trace.repeats` those that a host would get anyway.
   const trace = yield* traceValues(resolved);
   const neighbourEffects = yield* effectsInNeighbours(linted);
   const effectOf = (entry: Entry): ValueEffect => {
     const { value } = entry;
+    // A host of this inventory, or else of a neighbour, needs the entry.
     if (trace.wins.has(entry)) return 'used';
     const neighbourEffect = neighbourEffects?.get(linted.locationKey(entry));
     if (neighbourEffect === 'used') return 'used';
     // A map that is not empty is judged by its entries.
     if (hasKeys(entry)) return combineEffects(entriesOf(value).map(effectOf));
-    // A YAML alias may carry the value to a place where it wins. `trace.nodes` has all values that a host gets.
+    // An overridden `port: &p 80` is still needed if a host gets its value (`trace.nodes`) through `other: *p`.
     if (trace.nodes.has(value) && hasInlineValue(entry)) return 'used';
+    // No host needs the entry. It repeats if some host would get the same value without it.
     return trace.repeats.has(entry) || neighbourEffect === 'repeats' ? 'repeats' : 'loses';
   };
   const idleValues: IdleValue[] = [];
@@ -143,25 +144,23 @@ function* findOrderingEntries(
   resolved: Linted['resolution']['resolved'],
   idleValues: readonly IdleValue[],
 ): Generator<undefined, ReadonlySet<Entry>> {
-  const isOfMap = ({ keys, entry }: IdleValue): boolean =>
+  const mayAffectOrder = ({ keys, entry }: IdleValue): boolean =>
     keys.length > 1 || entry.value.kind === 'map';
   const variableOf = ({ keys }: IdleValue): string => keys[0] ?? '';
-  const ofMaps = idleValues.filter(isOfMap);
-  const neededForKeyOrder = new Set(ofMaps.map(({ entry }) => entry));
-  if (ofMaps.length === 0) return neededForKeyOrder;
+  const valuesToTry = idleValues.filter(mayAffectOrder);
+  const entriesToTry = new Set(valuesToTry.map(({ entry }) => entry));
+  if (valuesToTry.length === 0) return new Set();
   // For each of these variables, the lists of values that hosts merge.
-  const sequences = yield* sequencesNamed(resolved, new Set(ofMaps.map(variableOf)));
-  // The other idle values count as removed already. Each value of a map is then removed on trial, and stays in
-  // `neededForKeyOrder` if that would change what a host gets.
-  const removed = idleValues.flatMap((value) => (isOfMap(value) ? [] : value.entry));
-  const candidates = new Set(neededForKeyOrder);
-  const remove = yield* removerFrom(sequences, candidates, new Set(removed));
-  for (const value of ofMaps) {
-    // `remove` returns false, and undoes the removal, if a value or the order of keys would change.
-    if (remove(value.entry, variableOf(value))) neededForKeyOrder.delete(value.entry);
+  const sequences = yield* sequencesNamed(resolved, new Set(valuesToTry.map(variableOf)));
+  const removedAnyway = idleValues.flatMap((value) => (mayAffectOrder(value) ? [] : value.entry));
+  // `tryRemoving` returns false, and undoes the removal, if a host would get another value or order of keys.
+  const tryRemoving = yield* removerFrom(sequences, entriesToTry, new Set(removedAnyway));
+  const remaining = new Set(entriesToTry);
+  for (const value of valuesToTry) {
+    if (tryRemoving(value.entry, variableOf(value))) remaining.delete(value.entry);
     yield undefined;
   }
-  return neededForKeyOrder;
+  return remaining;
 }
 
 function diagnosticOf(
@@ -211,10 +210,12 @@ function* layersOf(linted: Linted): Generator<NamedLayer> {
   for (const tag of [...tags.values()].flatMap(listTagEntries)) {
     // A host that a play adds to the group of the tag may lack the values that override those of the tag.
     if (ansible.groupVariables && mayBeJoined(linted, tag)) continue;
+    // An amendment is an entry with `amends: true`, which adds to a tag that is defined elsewhere.
     const owner = `${tag.amendment ? 'the amendment of ' : ''}tag \`${tag.name}\` (order ${tag.order})`;
     if (tag.vars !== undefined) yield { vars: tag.vars, owner };
   }
-  // The hosts of a range share one map. What a host source provides is not written in the inventory.
+  // The hosts of a range share one map. A host with a `record` comes from the data of a host source, so its values are
+  // not written in the inventory. `groupedBy` leaves it out, since its key is undefined.
   const hostsByVars = groupedBy(hosts, ({ definition }) =>
     definition.record ? undefined : definition.vars,
   );

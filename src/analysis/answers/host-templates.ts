@@ -3,12 +3,12 @@
  * `url: "http://{{ inventory_hostname }}"` is written once, but differs between two hosts.
  *
  * Templates see the values of the inventory. If the user names playbooks, they are evaluated at the start of each play
- * of the host instead, and a result is unknown if these plays disagree. A `Task` is one such place of evaluation.
+ * of the host instead, and a result is unknown if these plays disagree.
  * This module is loaded only once a template needs it.
  */
 import { listDistinct } from '../answer-model/agree.js';
 import type { Subject } from './ask-variable.js';
-import { withTasks, type Task, evaluateInEach } from '../traces/with-tasks.js';
+import { withTasks, type Task as EvaluationContext, evaluateInEach } from '../traces/with-tasks.js';
 import { type Path, hasPublicTemplate } from '../templates/convert-value.js';
 import { evaluateValue, unknownAt, type EvaluatedValue } from '../templates/evaluate-value.js';
 import { listReads, type Read } from '../templates/reads.js';
@@ -34,10 +34,10 @@ export function openHostTemplates(
   subject: Subject,
   written: ReadonlyMap<ResolvedHost, ReadonlyMap<string, Node>>,
 ): Promise<ReadonlyMap<ResolvedHost, HostTemplates>> {
-  return withTasks(subject, { skipsNotes: true }, (listTasks) => {
+  return withTasks(subject, { skipsNotes: true }, (listContexts) => {
     const opened = new Map<ResolvedHost, HostTemplates>();
     for (const [host, variables] of written) {
-      const templates = toTemplates(listTasks(host));
+      const templates = toTemplates(listContexts(host));
       // `withTasks` decrypts only the secrets that this callback reads, so each variable is evaluated once here.
       for (const [name, node] of variables) templates.describe(node, [name]);
       opened.set(host, templates);
@@ -57,35 +57,40 @@ const disputed: Evaluation = {
   notes: [],
 };
 
-function toTemplates(tasks: readonly Task[]): HostTemplates {
-  /** A task whose result stands for those of all tasks. Undefined if they get different results. */
-  const chooseTask = (node: Node, path: Path): Task | undefined => {
-    if (tasks.length === 1) return tasks[0];
-    const [first, second] = listDistinct(
-      evaluateInEach(tasks, { node, path }).map((evaluated) => ({ ...evaluated, written: node })),
-    );
-    return second === undefined ? first?.task : undefined;
+/** `contexts` has the variables of one host at the start of each of its plays, or else those of the inventory. */
+function toTemplates(contexts: readonly EvaluationContext[]): HostTemplates {
+  /** A context whose result stands for those of all. Undefined if they get different results. */
+  const chooseContext = (node: Node, path: Path): EvaluationContext | undefined => {
+    if (contexts.length === 1) return contexts[0];
+    // `listDistinct` keeps one play for each resulting value. A play in which the template meets an undefined variable
+    // does not count as long as another play can evaluate it.
+    const distinct = listDistinct(evaluateInEach(contexts, { node, path }));
+    return distinct.length === 1 ? distinct[0]?.task : undefined;
   };
   return {
     evaluate(node, path) {
-      const task = chooseTask(node, path);
-      return task ? task.evaluator.evaluate(task.scope, node, path) : disputed;
+      const context = chooseContext(node, path);
+      return context ? context.evaluator.evaluate(context.scope, node, path) : disputed;
     },
     describe(node, path) {
-      const task = chooseTask(node, path);
-      return task
-        ? evaluateValue(task.evaluator, task.scope, { node, path })
+      const context = chooseContext(node, path);
+      return context
+        ? evaluateValue(context.evaluator, context.scope, { node, path })
         : { value: unknownAt(node, disagreement.message), obstacles: [disagreement], notes: [] };
     },
     listReads(node, path) {
-      const task = chooseTask(node, path);
-      return task ? listAllReads(task, node, path) : [];
+      const context = chooseContext(node, path);
+      return context ? listAllReads(context, node, path) : [];
     },
   };
 }
 
 /** What a value reads, and what the templates of those variables read in turn. Secrets are not followed. */
-function listAllReads({ evaluator, scope }: Task, node: Node, path: Path): readonly Read[] {
+function listAllReads(
+  { evaluator, scope }: EvaluationContext,
+  node: Node,
+  path: Path,
+): readonly Read[] {
   const reads = [...listReads(evaluator, scope, { node, path })];
   const followed = new Map<TemplateScope, Set<Node>>();
   // Iterating over an array includes the items that are added meanwhile.

@@ -19,7 +19,7 @@ import type { Node } from '../../formats/yaml/node.js';
 import { findKind } from '../../ansible/files/file-kind.js';
 import { classifyPath, isTemplateFile } from '../../ansible/files/path-kind.js';
 import type { Project } from '../playbooks/model.js';
-import { mayRead } from '../playbooks/reads.js';
+import { hasNameOutsideTopKeys } from '../playbooks/reads.js';
 import { indexNames, passesNone } from '../search/name-index.js';
 import { expectsUnset, optionalBy, type Guard, type NameRead } from '../jinja/read-model.js';
 import { findRenderings, type Rendering } from './read-renderings.js';
@@ -46,7 +46,7 @@ export function findReads(
   const { files } = project;
   const hasName = (path: string): boolean => {
     const source = files.readIf(path);
-    return source !== undefined && mayRead(source, name);
+    return source !== undefined && hasNameOutsideTopKeys(source, name);
   };
   const ofInventory = new Set(inventory.map(({ path }) => files.realPath(path)));
   // `passesNone` adds no files to those that have the name.

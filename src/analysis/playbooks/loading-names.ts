@@ -71,7 +71,7 @@ export function resolveInPlay(project: Project, play: Play, name: string, span: 
   return resolveOnLoading(name, span, { files: project.files, folder }, () => {
     const inFiles = itemsAt(node, 'vars_files').flatMap((entry) =>
       stringsIn([entry]).flatMap((text) => {
-        // A file only may be loaded if its name is a template, or is one of a list of alternatives.
+        // It is uncertain whether Ansible loads a file whose name is a template, or is one of a list of alternatives.
         const { paths, isTemplated: isGuess } = locate(startOfPlay(project, play), 'vars', text);
         return paths.flatMap((path): readonly (MapNode | undefined)[] => {
           const { root, gap } = project.files.parseIf(path);
@@ -90,7 +90,7 @@ export function resolveInPlay(project: Project, play: Play, name: string, span: 
   });
 }
 
-/** For a file that only may be loaded: keeps its names, and makes its values unknown. */
+/** Keeps the names of a file that Ansible perhaps loads, and makes their values unknown. */
 function asUndecided(vars: MapNode): MapNode {
   return {
     ...vars,

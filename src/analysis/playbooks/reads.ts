@@ -3,7 +3,8 @@
  * `lookup('vars', 'port')` read `port`. A scope is one use of a role, or a play without its roles. Reads through
  * `hostvars` are left out, since they do not see the variables of the play.
  *
- * A file is parsed only if its text has the name, or has something like `vars[…]` that may compute a name.
+ * A file is parsed only if its text has the name, or has something like `vars[…]` that may compute a name. Parsing it
+ * is called a *scan*, and gives its `Reads`, which hold the reads of all variables.
  */
 import { basename } from 'node:path';
 import { picksVariables } from '../jinja/open-reads.js';
@@ -34,7 +35,7 @@ export function readsByName(reads: Reads, name: string): readonly Span[] {
 /** Whether a file may compute the name of a variable, as with `vars[…]` or `lookup('vars', …)`. */
 export const hasComputedName = oncePerObject(({ text }: Source) => picksVariables.test(text));
 
-/** Whether `readsByName` may find anything in a text. */
+/** A quick test of a text, without parsing it, for whether `readsByName` may find anything there. */
 export function mayReadByName(name: string): TextTest {
   return (text) =>
     scanForWord(text, name).some((start) => !isTopKey(text, start, name)) ||
@@ -42,7 +43,7 @@ export function mayReadByName(name: string): TextTest {
 }
 
 /** Whether a file has the name as a whole word, other than as a key at the top level. */
-export function mayRead(source: Source, name: string): boolean {
+export function hasNameOutsideTopKeys(source: Source, name: string): boolean {
   return findWord(source, name).some((start) => !isTopKey(source.text, start, name));
 }
 
@@ -61,13 +62,14 @@ export function isUnreadCode(project: Project, path: string): boolean {
   );
 }
 
+/** `readsByName` for the file at a path. */
 export function readsInFile(project: Project, path: string, name: string): readonly Span[] {
-  const reads = scanIf(project, path, mayReadByName(name));
+  const reads = scanFile(project, path, mayReadByName(name));
   return reads === undefined ? [] : readsByName(reads, name);
 }
 
 /** The reads of a file whose text passes the test. A file that is not valid YAML is scanned as a template. */
-function scanIf(project: Project, path: string, test?: TextTest): Reads | undefined {
+function scanFile(project: Project, path: string, test?: TextTest): Reads | undefined {
   const { files } = project;
   const source = files.readIf(path, test);
   if (source === undefined) return undefined;
@@ -91,26 +93,27 @@ export const listFilesOfPlays = oncePerObject((project: Project) =>
 
 /** The tasks, templates and variables files of a scope. The playbook itself is not listed. */
 export function listFilesOfScope(project: Project, scope: TaskScope): readonly string[] {
-  return [...listTaskFiles(project, scope), ...listOtherFiles(project, scope)];
+  return [...listTaskFiles(project, scope), ...listTemplatesAndVars(project, scope)];
 }
 
 /**
- * The reads in the templates and variables files of a scope. With `only`, just the files with that base name are
- * searched.
+ * `readsByName` for the templates and variables files of a scope. `only` saves work for a caller that wants one file.
+ * The scope may reach that file through a linked folder, so base names are compared, and the caller must drop the reads
+ * in other files of that name.
  */
-export function listReadsInFiles(
+export function readsInTemplatesAndVars(
   project: Project,
   scope: TaskScope,
   name: string,
   only?: Source,
 ): readonly Span[] {
-  return listOtherFiles(project, scope)
+  return listTemplatesAndVars(project, scope)
     .filter((path) => only === undefined || basename(path) === basename(only.path))
     .flatMap((path) => readsInFile(project, path, name));
 }
 
 /** The files of a scope that hold no tasks. */
-const listOtherFiles = oncePerFiles((project, scope) =>
+const listTemplatesAndVars = oncePerFiles((project, scope) =>
   scope.use === undefined
     ? listPlayFiles(project, scope)
     : listPart(project.files, scope.use.role, 'templates', 'defaults', 'vars', 'meta'),
@@ -132,7 +135,7 @@ export function findFirstRead(project: Project, scope: TaskScope, name: string):
 }
 
 /** What the play or role of a scope reads, file by file. This parses all of them. */
-export function listReadsOfScope(project: Project, scope: TaskScope): readonly Reads[] {
-  const inFiles = listFilesOfScope(project, scope).flatMap((path) => scanIf(project, path) ?? []);
+export function scanScope(project: Project, scope: TaskScope): readonly Reads[] {
+  const inFiles = listFilesOfScope(project, scope).flatMap((path) => scanFile(project, path) ?? []);
   return scope.use === undefined ? [readsIn(scope.play.node), ...inFiles] : inFiles;
 }

@@ -40,18 +40,20 @@ export function listPossibleRoles(
     // Several names may lead to one folder. The first is the plainest.
     return firstOfEach(roles, ({ path }) => path);
   }
-  const names = listWritten(written, task);
+  const names = listNamesInTask(written, task);
   const roles = names
     .flatMap((name) => findRole(files, name, search) ?? guessRole(files, name, search) ?? [])
     .filter(isReadable);
+  // One name without a role leaves open what the task includes, so a partial list is not given.
   return roles.length === names.length ? roles : [];
 }
 
 /**
- * The values of a name such as `{{ item.role }}` in the loop or the `vars` of the task. Where there is no such text,
- * the template itself is listed.
+ * The values of a name such as `{{ item.role }}` in the loop or the `vars` of the task, one for each item. An item that
+ * gives no text stays unresolved: `loop: [{role: web}, {}]` gives `web` and `{{ item.role }}`. No role has the second
+ * name, so the caller sees that its list of roles is incomplete.
  */
-function listWritten(written: string, { node, vars }: Task): readonly string[] {
+function listNamesInTask(written: string, { node, vars }: Task): readonly string[] {
   const [variable = '', ...keys] = /^\{\{ *([\w.]+) *\}\}$/.exec(written)?.[1]?.split('.') ?? [];
   const loop = node.entries.find(({ key }) => /^(?:loop|with_items|with_list)$/.test(key));
   const values =
@@ -73,17 +75,17 @@ function listInFolders(files: ProjectFiles, written: string, { folder }: RoleSea
   const isRole = (path: string): boolean => hasRoleFiles(system, path);
   if (isAbsolute(name)) return expandPattern(files, '/', name.slice(1)).paths.filter(isRole);
   const homes = listRoleFolders(system, folder);
-  // The result of a template may have a folder, as in `apps/web`. So each `wildcard`, which is `\0`, is also tried as
-  // two.
-  const deeper = [...name.matchAll(/\0/g)].map(
-    ({ index }) => `${name.slice(0, index)}${wildcard}/${name.slice(index)}`,
+  // A `wildcard` (the character `\0`) stands for a template, and fits no slash. But the result of a template may have a
+  // folder, as in `apps/web`. So, with `*` for a wildcard, `*_*` is also tried as `*/*_*` and as `*_*/*`.
+  const withSubfolder = [...name.matchAll(/\0/g)].map(
+    ({ index }) => `${name.slice(0, index)}${wildcard}/${wildcard}${name.slice(index + 1)}`,
   );
   return [
     ...homes.flatMap((home) =>
       expandPattern(files, home, name).paths.map((path) => relativePath(home, path)),
     ),
     ...[...homes, folder.path, folder.config.start].flatMap((parent) =>
-      [name, ...deeper]
+      [name, ...withSubfolder]
         .flatMap((pattern) => expandPattern(files, parent, pattern).paths)
         .filter(isRole)
         .map((path) => relativePath(parent, path)),

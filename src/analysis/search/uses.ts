@@ -29,7 +29,7 @@ import {
   isPlainText,
   passes,
 } from '../playbooks/project-files.js';
-import { mayRead } from '../playbooks/reads.js';
+import { hasNameOutsideTopKeys } from '../playbooks/reads.js';
 import { indexNames, passesNone } from './name-index.js';
 import { listMissing, mayHoldVariables } from './project-gaps.js';
 import { isTemplateFile } from '../../ansible/files/path-kind.js';
@@ -119,10 +119,10 @@ function* searchFiles(
     if (source === undefined) {
       const { gap } = mayHoldVariables(project, path) ? files.parseIf(path) : {};
       if (gap !== undefined) yield { uses: [], gaps: [gap] };
-    } else if (passes(source, searchesWithoutName) || mayRead(source, name)) {
-      // `mayRead` is true if the text has the name, other than as a top-level key. Only then does invalid YAML matter.
+    } else if (passes(source, searchesWithoutName) || hasNameOutsideTopKeys(source, name)) {
+      // Invalid YAML matters only in a file that has the name.
       const { reads, gap } = readFile(project, source);
-      yield { uses: find(reads), gaps: gap && mayRead(source, name) ? [gap] : [] };
+      yield { uses: find(reads), gaps: gap && hasNameOutsideTopKeys(source, name) ? [gap] : [] };
     }
   }
 }

@@ -18,7 +18,7 @@ import { hasFixedText } from '../jinja/name-pattern.js';
 import { filterEntries, templateAt } from '../playbooks/nodes.js';
 import {
   hasComputedName,
-  listReadsInFiles,
+  readsInTemplatesAndVars,
   mayReadByName,
   readsByName,
   readsInFile,
@@ -123,7 +123,7 @@ function listCandidates(
   // Below it, `keyOfFiles` is equal for the steps that have the same templates and variables files.
   const cache = keep(project, `reads ${name} ${only?.path ?? ''}`, () => ({}));
   const listInFiles = (step: Step): readonly Span[] =>
-    keep(cache, keyOfFiles(step), () => listReadsInFiles(project, step, name, only));
+    keep(cache, keyOfFiles(step), () => readsInTemplatesAndVars(project, step, name, only));
   const textMayRead = only ? (text: string) => text === only.text : mayReadByName(name);
   const mayRead = (source: Source): boolean => keep(cache, source, () => textMayRead(source.text));
   const steps = listSteps(

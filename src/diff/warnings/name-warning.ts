@@ -19,36 +19,39 @@ import { areHostsKnown, type PlaySide } from '../plays/play-side.js';
 import { toNameScope } from '../plays/side-users.js';
 import type { GateWarning } from '../model/gate-warning.js';
 
-/** Whether it is on purpose that the new side has no visible definition of the name at this read. */
-export function isIntended(sides: Both<PlaySide>, name: string, read: Span): boolean {
+/** Whether it is on purpose that the new side has no visible definition of the name where `usage` reads it. */
+export function isIntended(sides: Both<PlaySide>, name: string, usage: Span): boolean {
   const scope = toNameScope(sides.new);
   const oldScope = toNameScope(sides.old);
   const oldDefiningFiles = new Set(
     listSetters(oldScope, name).map(({ span }) => sides.old.identify(span.source.path)),
   );
+  const wasDefined = oldDefiningFiles.size > 0;
+  const wasAskedFor = (): boolean =>
+    listExpectations(oldScope, name).some(({ kind }) => kind === 'asked');
   const showsIntent = ({ kind, span }: Expectation): boolean => {
     switch (kind) {
+      // A read works without the name, as with `default`. That always counts.
       case 'guarded':
         return true;
-      // A change that deletes a default and starts to ask for the name does both on purpose.
+      // `mandatory` or an assertion demands the name. That counts if no definition was lost, or if the demand is new:
+      // a change that deletes a default and starts to ask for the name does both on purpose.
       case 'asked':
-        return (
-          oldDefiningFiles.size === 0 ||
-          !listExpectations(oldScope, name).some((old) => old.kind === 'asked')
-        );
-      // A definition that became a comment documents nothing.
+        return !wasDefined || !wasAskedFor();
+      // A document or a comment gives the name a value. That counts unless it is in a file that used to define the
+      // name, where it may be just the old definition, commented out.
       case 'documented':
         return !oldDefiningFiles.has(sides.new.identify(span.source.path));
-      // Another inventory sets the name. That is no excuse if the old side had a definition for this one.
+      // Another inventory sets the name. That counts if no definition was lost.
       case 'other environment':
-        return oldDefiningFiles.size === 0;
+        return !wasDefined;
     }
   };
   // Beside the expectations, the name may be passed with `-e`, or be set by a task that computes the names that it sets.
   return (
     listExpectations(scope, name).some(showsIntent) ||
     isPassed(scope.project, name) ||
-    findComputedSetting(sides.new.plays(), listUsers(scope, read).filter(isPlay), name) !== 'no'
+    findComputedSetting(sides.new.plays(), listUsers(scope, usage).filter(isPlay), name) !== 'no'
   );
 }
 
@@ -56,12 +59,12 @@ export function isIntended(sides: Both<PlaySide>, name: string, read: Span): boo
 export function listUnseenOnSide(
   side: PlaySide,
   name: string,
-  read: Span,
+  usage: Span,
 ): readonly UnseenSetter[] {
   return listUnseenSetters(toNameScope(side), {
     name,
-    read,
-    isInventoryRead: isInventoryRead(side),
+    read: usage,
+    isInventoryRead: isInventoryComplete(side),
   });
 }
 
@@ -80,6 +83,7 @@ export function toNameWarning(
   };
 }
 
-export function isInventoryRead(side: PlaySide): boolean {
+/** Whether all hosts of the side are known, and no source of its inventory was skipped. */
+export function isInventoryComplete(side: PlaySide): boolean {
   return areHostsKnown(side) && side.inventory.unreadSources.length === 0;
 }

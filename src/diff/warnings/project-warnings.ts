@@ -13,7 +13,7 @@ import { readInventory, type PlaySide, areHostsKnown, filesOfSides } from '../pl
 import { mayHideNames } from './hidden-moves.js';
 import { listUncommittedRoles } from '../failures/uncommitted-roles.js';
 import { listUndefinedNames } from './undefined-names.js';
-import { isInventoryRead } from './name-warning.js';
+import { isInventoryComplete } from './name-warning.js';
 
 export function listProjectWarnings(
   sides: Both<PlaySide>,
@@ -48,7 +48,7 @@ export function listProjectWarnings(
  * host. It was probably renamed, and the play now silently skips it.
  */
 function listRenamedTargets(sides: Both<PlaySide>): readonly GateWarning[] {
-  if (!isInventoryRead(sides.new) || !areHostsKnown(sides.old)) return [];
+  if (!isInventoryComplete(sides.new) || !areHostsKnown(sides.old)) return [];
   const { old, new: current } = mapBoth(sides, (side) => readInventory(side).hosts);
   if ([...current].every((name) => old.has(name))) return [];
   const { groups } = readInventory(sides.new);

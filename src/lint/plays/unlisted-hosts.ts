@@ -10,7 +10,7 @@ import {
   type Difference,
 } from '../../analysis/traces/unlisted-hosts.js';
 import type { Play } from '../../analysis/playbooks/model.js';
-import { listReadsOfScope } from '../../analysis/playbooks/reads.js';
+import { scanScope } from '../../analysis/playbooks/reads.js';
 import { listDistinctScopes } from '../../analysis/playbooks/scope-files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
@@ -30,7 +30,7 @@ export function findUnlistedHosts(
   // Maps each name to its reads in a play and its roles.
   const indexReads = oncePerObject((play: Play) => {
     const reads = listDistinctScopes(project, [play])
-      .flatMap((scope) => listReadsOfScope(project, scope))
+      .flatMap((scope) => scanScope(project, scope))
       .flatMap((ofFile) => ofFile.listNamed());
     return groupedBy(reads, ({ name }) => name);
   });

@@ -21,7 +21,7 @@ import { wildcard } from '../../../src/analysis/jinja/name-pattern.js';
 import { maxEntries, openProjectFiles } from '../../../src/analysis/playbooks/project-files.js';
 import { walkOutsideRoles, walkProject } from '../../../src/analysis/playbooks/project-walk.js';
 import { openProject } from '../../../src/analysis/playbooks/project.js';
-import { listReadsInFiles } from '../../../src/analysis/playbooks/reads.js';
+import { readsInTemplatesAndVars } from '../../../src/analysis/playbooks/reads.js';
 import { contentsOf } from '../../../src/analysis/playbooks/scopes.js';
 import { listOwnFiles } from '../../../src/analysis/playbooks/service-code.js';
 import { readTasks } from '../../../src/analysis/playbooks/tasks.js';
@@ -225,7 +225,7 @@ services: {web: {roles: [{role: app, vars: {b: 1}}]}}`;
     const only = project.files.readIf('/p/roles/app/templates/b.j2', () => true);
     expect(
       listScopes(project)
-        .flatMap((scope) => listReadsInFiles(project, scope, 'x', only))
+        .flatMap((scope) => readsInTemplatesAndVars(project, scope, 'x', only))
         .map(lineOf),
     ).to.deep.equal(['roles/app/templates/b.j2:1']);
   });

@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { findUses } from '../../../src/analysis/search/uses.js';
 import { lineOf } from '../../../src/analysis/playbooks/model.js';
 import { listNamedTargets } from '../../../src/analysis/playbooks/named-targets.js';
-import { findFirstRead, mayRead } from '../../../src/analysis/playbooks/reads.js';
+import { findFirstRead, hasNameOutsideTopKeys } from '../../../src/analysis/playbooks/reads.js';
 import { listDistinctScopes } from '../../../src/analysis/playbooks/scope-files.js';
 import type { Span } from '../../../src/base/source/source.js';
 import { openInMemory } from '../../support/analysis/memory-project.js';
@@ -39,7 +39,7 @@ describe('the first read of a variable in the play and in its role', () => {
     const sources = texts.map((text) => ({ path: '/a', name: 'a', text }));
     // Later rounds are answered from an index.
     for (let round = 0; round < 40; round++)
-      expect(sources.filter((source) => mayRead(source, 'port'))).to.deep.equal(
+      expect(sources.filter((source) => hasNameOutsideTopKeys(source, 'port'))).to.deep.equal(
         sources.slice(0, 3),
       );
   });

@@ -70,7 +70,13 @@ function isRealFailure({ status }: FileChange | CallChange, { copy }: VersionCha
   return status === 'fails' && copy.kind === 'installed' && copy.fits === 'new';
 }
 
-/** Maps the place of a task, and then a host, to the bump through which the host gets there. */
+/** Maps the real path of each folder of a bumped role or collection to its bump. */
+type BumpsByFolder = ReadonlyMap<string, VersionChange>;
+
+/**
+ * Maps the place of a task, and then a host, to the bump that puts the task in doubt there. A `Difference` is one task
+ * on one host, with its call of a module on each side. The `step` of a call is its position in the play.
+ */
 function indexBumpsByPlace(
   differences: readonly Difference[],
   bumps: readonly Bump[],
@@ -79,56 +85,73 @@ function indexBumpsByPlace(
   const byFolder = new Map(
     bumps.flatMap(({ change, folders }) => folders.map((path) => [path, change])),
   );
-  /** The first bump whose folder holds one of the paths. */
-  const findBump = ({ run }: Step, paths: readonly string[]): VersionChange | undefined =>
-    paths
-      .flatMap((path) => pathAndParents(run.interpreter.project.files.system.realPath(path)))
-      .flatMap((folder) => byFolder.get(folder) ?? [])[0];
-  /** The bump that holds the play of a task, the task's role (`use`), or a role that leads to it (`parents`). */
   const findBumpAround = oncePerObject((step: Step) =>
-    findBump(step, [
-      step.play.node.source.path,
-      ...[...step.parents, step.use ?? []].flat().map(({ role }) => role.path),
-    ]),
+    findBump(byFolder, step, listEnclosingPaths(step)),
   );
-  /** The bump whose folder gives a changed variable its old value, unless the old version is the installed one. */
-  const findBumpOfOldValues = ({
-    host,
-    calls,
-    causes,
-    failure,
-    suspects,
-  }: Difference): VersionChange | undefined => {
-    // Old values are shown only for a task that runs on both sides and really differs. With `suspects`, it looks the
-    // same, and only has an unread part that may differ.
-    if (!calls.old || !calls.new || failure || suspects) return undefined;
-    const { step } = calls.old;
-    const paths = origins
-      .list(causes)
-      .flatMap(({ kind, name }) =>
-        kind === 'variable' ? (findGivenValue(step, host, name)?.span.source.path ?? []) : [],
-      );
-    const change = findBump(step, paths);
-    return change && !hasReadOld(change) ? change : undefined;
-  };
   const byPlace = new Map<string, Map<string, VersionChange>>();
-  const add = (call: Call, host: string, change: VersionChange): void => {
-    const hostsAt = (span: Span): Map<string, VersionChange> =>
-      memo(byPlace, keyOfSpan(span), () => new Map());
-    hostsAt(call.span).set(host, change);
-    // The entry of a file names the host that receives it, which is the target of `delegate_to` if there is one.
-    // `findReceiver` adds `localhost` for a target that is another name of the controller.
-    for (const write of call.files)
-      hostsAt(write.span)
-        .set(write.target ?? host, change)
-        .set(findReceiver(new Set(), host, write), change);
-  };
   for (const difference of byFolder.size === 0 ? [] : differences)
     for (const call of listPresent(difference.calls)) {
-      const change = findBumpAround(call.step) ?? findBumpOfOldValues(difference);
-      if (change !== undefined) add(call, difference.host, change);
+      const change =
+        findBumpAround(call.step) ?? findBumpOfOldValues(byFolder, difference, origins);
+      if (change === undefined) continue;
+      for (const [span, host] of listPlacesAndHosts(call, difference.host))
+        memo(byPlace, keyOfSpan(span), () => new Map()).set(host, change);
     }
   return byPlace;
+}
+
+/** The first bump whose folder holds one of the paths. The step only supplies the file system of its side. */
+function findBump(
+  byFolder: BumpsByFolder,
+  { run }: Step,
+  paths: readonly string[],
+): VersionChange | undefined {
+  return paths
+    .flatMap((path) => pathAndParents(run.interpreter.project.files.system.realPath(path)))
+    .flatMap((folder) => byFolder.get(folder) ?? [])[0];
+}
+
+/** The paths of a task's playbook, of the roles that lead to its role (`parents`), and of that role (`use`). */
+function listEnclosingPaths({ play, parents, use }: Step): readonly string[] {
+  return [play.node.source.path, ...[...parents, use ?? []].flat().map(({ role }) => role.path)];
+}
+
+/** The bump whose folder gives a changed variable its old value, unless the old version is the installed one. */
+function findBumpOfOldValues(
+  byFolder: BumpsByFolder,
+  { host, calls, causes, failure, suspects }: Difference,
+  origins: Origins,
+): VersionChange | undefined {
+  // Old values are shown only for a task that runs on both sides and really differs. With `suspects`, it looks the
+  // same, and only has an unread part that may differ.
+  if (!calls.old || !calls.new || failure || suspects) return undefined;
+  const { step } = calls.old;
+  // `causes` are the parts of the change that reach the task. For each variable among them, this takes the file that
+  // sets it on the old side.
+  const definingFiles = origins
+    .list(causes)
+    .flatMap(({ kind, name }) =>
+      kind === 'variable' ? (findGivenValue(step, host, name)?.span.source.path ?? []) : [],
+    );
+  const change = findBump(byFolder, step, definingFiles);
+  return change && !hasReadOld(change) ? change : undefined;
+}
+
+/**
+ * The places and hosts that the entries of a call may have: that of its task, and those of the files that it writes.
+ * The entry of a file names the host that receives it, which is the `target` of `delegate_to` if there is one.
+ */
+function listPlacesAndHosts(call: Call, host: string): readonly (readonly [Span, string])[] {
+  // An entry has `localhost` for a target such as `127.0.0.1`, unless the inventory lists that name. The inventory is
+  // not at hand, so both names are given: the target as it is, and what `findReceiver` makes of an unlisted one.
+  const noListedHosts = new Set<string>();
+  return [
+    [call.span, host],
+    ...call.files.flatMap((write): [Span, string][] => [
+      [write.span, write.target ?? host],
+      [write.span, findReceiver(noListedHosts, host, write)],
+    ]),
+  ];
 }
 
 function explain({ status }: FileChange | CallChange, { name }: VersionChange): string {
@@ -170,7 +193,7 @@ function doubtFile(file: FileChange, change: VersionChange): FileChange {
 
 function doubtTask(task: CallChange, change: VersionChange): CallChange {
   const { reason, isOfRole } = task;
-  // An entry that already says why it only may change keeps its words.
+  // `reason` is a sentence for the user. An entry that already explains its "may change" with one keeps it.
   if (task.status === 'may change' && reason !== undefined) return { ...task, bumped: change.name };
   // If a whole role starts or stops running, the arguments of its tasks are dropped, so that the tasks share one line.
   const isWholeRole = isOfRole === true && startsOrStops(task);
@@ -178,11 +201,13 @@ function doubtTask(task: CallChange, change: VersionChange): CallChange {
   return {
     ...task,
     status: 'may change',
+    // `why` is the kind of uncertainty, for the code that prints the entry. `mayChange.why` means "see its lines".
     why: task.status === 'may change' ? task.why : mayChange.why,
     lines: [
       ...remarks.map((text) => line(' ', [text])),
       ...(isWholeRole ? [] : withoutUnreadValues(task.lines, change)),
     ],
+    // The sentence has moved into the lines.
     reason: undefined,
     bumped: change.name,
   };
