@@ -42,7 +42,7 @@ export function publishLeaves(
 }
 
 /**
- * Lays out the changed lines of a leaf: beside its label if they are one or two, and else below it. `shown` are the
+ * Lays out the changed lines of a leaf: beside its label if they are few and short, and else below it. `shown` are the
  * `leaves` in which each result of `lookup('template', …)` is replaced with the lines of that template. `hiddenRemark`
  * is empty, or says something like "db_password changed (not shown)".
  */

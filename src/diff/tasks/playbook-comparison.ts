@@ -19,7 +19,7 @@ export interface PlaybookComparison extends AlignedPlaybook, Reach {
   readonly edits: Edits;
   /** The result for all playbooks, to which this one is added. */
   readonly result: CatalogDiff;
-  /** True if the rows without a cause are not evaluated. Only tests turn it off. */
+  /** True if the rows without a cause are not evaluated. `INVENTORY_SCRIPT_COMPARE_ALL=1` turns it off. */
   readonly skips: boolean;
   /**
    * The old and new calls of a module that belong together but are in different rows, because their task is edited or
