@@ -187,7 +187,8 @@ const both = { ...environment('prod', 1), ...environment('staging', 1) };
 describe('several inventories without a default', () => {
   it('are all compared, and a shared entry is printed once', async () => {
     const { diff } = project({ ...both, ...environment('lab', 5) });
-    for (const flags of ['', '--markdown']) {
+    expect((await diff('')).stdout.match(/enrol \d.*one example/g)).to.have.length(1);
+    for (const flags of ['-v', '-v --markdown']) {
       const { exitCode, stdout } = await diff(flags);
       expect(exitCode).to.equal(1);
       expect(stdout.replaceAll('`', ''))
