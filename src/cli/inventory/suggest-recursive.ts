@@ -9,12 +9,13 @@ import { runFolder } from '../../base/source/display-name.js';
 import type { CommandRequest } from '../arguments/context.js';
 import type { CommandResult } from '../terminal/output.js';
 
-/** A line for standard error. Empty if the user has named the inventory, or the project has no other.
- * A command without `--recursive` gives its own `advice`. */
+/** A command without `--recursive` gives its own `advice`. */
+type HintRequest = CommandRequest & { readonly advice?: string };
+
+/** A line for standard error. Empty if the user has named the inventory, or the project has no other. */
 export function suggestRecursive(
   system: System,
-  { file }: CommandRequest,
-  advice = 'add `--recursive` (`-r`) to look in all of them',
+  { file, advice = 'add `--recursive` (`-r`) to look in all of them' }: HintRequest,
 ): string {
   if (file !== undefined) return '';
   const { environments } = searchForHint(system, runFolder(system));
@@ -26,11 +27,11 @@ export function suggestRecursive(
 /** Adds that line to a failure, if one of its `errors` is about an unknown name. */
 export function withRecursiveHint(
   system: System,
-  request: CommandRequest & { readonly advice?: string },
+  request: HintRequest,
   result: CommandResult,
   errors: readonly Diagnostic[],
 ): CommandResult {
   return errors.some(({ code }) => code === 'resolve/unknown-selection')
-    ? { ...result, stderr: result.stderr + suggestRecursive(system, request, request.advice) }
+    ? { ...result, stderr: result.stderr + suggestRecursive(system, request) }
     : result;
 }

@@ -176,7 +176,9 @@ function withoutBareGroups({
     subject === 'group' && keys.length === 0;
   const groupsNamedWithHosts = new Set([
     ...listNames(
-      changes.filter((change) => isOfGroup(change) && /joined|left/.test(change.action)),
+      changes.filter(
+        (change) => isOfGroup(change) && (change.action === 'joined' || change.action === 'left'),
+      ),
     ),
     ...hosts.flatMap(({ changes: [{ tags = [] }] }) => tags),
   ]);
