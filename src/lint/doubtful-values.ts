@@ -17,6 +17,7 @@ import { pushAll } from '../base/data/arrays.js';
 import { listUnencrypted } from '../base/secrecy/plain-secrets.js';
 import type { Help } from '../base/diagnostics/suggestion.js';
 
+/** Yields the findings of each layer (a map of variables), and then `undefined`, at which the caller can pause. */
 export function* findDoubtfulValues(linted: Linted): Generator<Finding | undefined> {
   const files = filesOf(linted);
   const visited = new Set<Node>();

@@ -5,6 +5,7 @@
  *     group_vars/all.yml    db: {port: 5432}    loses
  *     host_vars/db1.yml     db: {port: 6432}    wins
  */
+import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo } from '../../base/data/memo.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
@@ -67,16 +68,11 @@ function foldLayers(
   // Turns the winners or losers of all leaves into one contribution for each layer, highest first. Its `node` is the
   // whole part that was asked for, and not only one leaf.
   const listByLayer = (pick: (leaf: Leaf) => readonly Contribution[]): readonly Contribution[] => {
-    // A `Map` keeps the last item of a key, so `reverse` makes it keep the first contribution of each layer.
-    const byLayer = new Map(
-      decidingLeaves
-        .flatMap(pick)
-        .reverse()
-        .map((contribution) => [contribution.layer, contribution]),
-    );
+    const byLayer = groupedBy(decidingLeaves.flatMap(pick), ({ layer }) => layer);
     return layers.toReversed().flatMap((layer) => {
-      const contribution = byLayer.get(layer);
+      const contribution = byLayer.get(layer)?.[0];
       const ofVariable = nodeAt(layer.vars, name);
+      // If the layer's value lacks the part, as a template does, the whole value stands for it.
       const node = (ofVariable && descend(ofVariable, below)) ?? ofVariable;
       return contribution && node
         ? {

@@ -57,7 +57,7 @@ export function runPass(job: Job, loop: Loop, pass: Pass<Raw>): readonly Entry[]
   const locals = new Map(pass.locals);
   const scope = job.openScope(locals);
   const openConditions = decideDoubts(job, scope, loop.doubts);
-  // A single doubt, instead of a list, is one that does not hold.
+  // If a doubt is false, `decideDoubts` returns that doubt in place of the list, and the pass is skipped.
   if ('written' in openConditions)
     return openConditions.when ? skipFor(job, scope, openConditions.when.node, false) : [];
   const loopFailure = failure && describeFailure(job, failure);
@@ -75,7 +75,7 @@ export function runPass(job: Job, loop: Loop, pass: Pass<Raw>): readonly Entry[]
   const call = makeCall(job, {
     scope,
     locals,
-    // A loop that fails has no items to be in doubt about.
+    // If the loop itself fails, the failure does not depend on a condition such as "its loop has items".
     conditions: earlyFault && failure ? openConditions : conditions,
     loopFailure,
     refusal: nonBoolean,
@@ -162,13 +162,16 @@ function isWorthTrying(
   return (nameOfFile(task).match(/\w+/g) ?? []).some(isCommonFact);
 }
 
-/** The condition of a pass that only may happen. Its item is a text only for a candidate of `first_found`. */
+/**
+ * The condition under which an uncertain pass happens. Empty for a certain one. An uncertain pass is either a candidate
+ * of `with_first_found`, whose item is a path, or stands for all items of a loop that only a run knows.
+ */
 function describePass({ doubt, locals }: Pass<Raw>, inputs: Inputs): readonly OpenCondition[] {
-  const [path] = locals.values();
+  const [item] = locals.values();
   if (doubt === undefined) return [];
   return [
-    typeof path === 'string'
-      ? { kind: 'choice', written: `it finds ${basename(path)} first`, inputs }
+    typeof item === 'string'
+      ? { kind: 'choice', written: `it finds ${basename(item)} first`, inputs }
       : { kind: 'loop', written: 'its loop has items', inputs },
   ];
 }

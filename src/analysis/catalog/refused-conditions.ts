@@ -1,5 +1,6 @@
 /**
- * Finds the condition that ansible-core 2.19 and later refuse, because its result is no boolean. Earlier versions take its truth.
+ * Finds the condition that ansible-core 2.19 and later refuse, because its result is no boolean. Earlier versions
+ * convert such a result to true or false.
  *
  *     - command: deploy
  *       when: packages    # fails for a list, even an empty one
@@ -45,7 +46,10 @@ export function findRefusedCheck(
   return lists.flatMap((conditions) => findRefusedCondition(job, scope, conditions) ?? [])[0];
 }
 
-/** The first refused one of a list of conditions, by default those of `when`. Ansible stops at the first that is false. */
+/**
+ * The first refused condition of a list, by default that of `when`. Undefined if an earlier condition is false, since
+ * Ansible stops there.
+ */
 export function findRefusedCondition(
   { engine, scopes, step }: TaskJob,
   scope: TemplateScope,
@@ -53,7 +57,7 @@ export function findRefusedCondition(
 ): RefusedCondition | undefined {
   const { controller } = engine;
   if (controller.oldCore || controller.allowsBrokenConditions) return undefined;
-  // Without a version, only a comparison has something to say.
+  // If the installed version is not known, a refusal is no certain failure. Only `diff` (`isCompared`) then needs it.
   if (!controller.version && !engine.isCompared) return undefined;
   /** The type of a result that is refused, such as `a list`. */
   const typeOf = (condition: Node): string | undefined => {
@@ -63,13 +67,15 @@ export function findRefusedCondition(
     if (!('value' in result)) return undefined;
     const type = describeType(result.value);
     if (!isTemplate(condition)) return type;
-    // The text that `{{ }}` gives is evaluated once more. Outside `when`, it may also give a list of conditions.
+    // The condition is a template, as in `when: "{{ check }}"`. If that gives a string, Ansible evaluates the string as
+    // the condition. Outside `when`, a template may also give a list of conditions, so no result is refused there.
     return type !== 'a string' && listWhens(step).includes(condition) ? type : undefined;
   };
   for (const [index, condition] of conditions.entries()) {
     const type = typeOf(condition);
     if (type === undefined) continue;
-    // Ansible gets to this condition only if all earlier ones hold. One that only a run decides gives its inputs.
+    // Ansible gets to this condition only if all earlier ones hold. `decide` gives true or false, or for a condition
+    // that only a run decides, the values that it depends on.
     const open: OpenCondition[] = [];
     for (const earlier of conditions.slice(0, index)) {
       const inputs = scopes.decide(scope, earlier);
@@ -86,7 +92,7 @@ export function findRefusedCondition(
   return undefined;
 }
 
-/** Most conditions show by their form that they need no evaluation. */
+/** Whether the form of an expression guarantees a boolean, as in `a == b`, so that it need not be evaluated. */
 function givesBoolean(node: ExpressionNode): boolean {
   if (node.type === 'logic') return givesBoolean(node.left) && givesBoolean(node.right);
   if (node.type === 'filter') return shortName(node.name) === 'bool';
@@ -103,7 +109,7 @@ function describeType(value: Value): string | undefined {
   return container && `a ${container.kind}`;
 }
 
-/** Only a version that is known to refuse the condition fails. */
+/** The failure of a task with a refused condition. Undefined unless the installed version is known to refuse it. */
 export function toRefusalFault(
   { node }: Step,
   refusal: RefusedCondition | undefined,

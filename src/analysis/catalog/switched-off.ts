@@ -66,6 +66,7 @@ export function listSwitchesOfHandler(
   host: string,
 ): readonly string[] {
   const handler = findHandler(step);
+  // `isNamed` says whether a name in the `notify` of a task may be the name of the handler, or a topic in its `listen`.
   const names = stops.flatMap(({ step: notifier }) =>
     handler && isNamed(handler, writtenName(handler), listNotified(notifier))
       ? (findSwitchedOff(catalog, notifier, host)?.names ?? [])
@@ -75,8 +76,8 @@ export function listSwitchesOfHandler(
 }
 
 /**
- * Whether the project never sets a name. A file that no play loads (`file`) does not count, since it is meant for
- * `-e @FILE`. Neither does a computed name that only may be this one. The answer is cached.
+ * Whether the project never sets a name. Two sorts of definitions are ignored: those in a file that no play loads (the
+ * kind `file`), which is meant for `-e @FILE`, and those whose name is a template. `keep` caches the answer.
  */
 function isSetNowhere({ interpreter, plays }: Catalog, name: string): boolean {
   return interpreter.keep(plays, `is set nowhere ${name}`, () => {

@@ -51,23 +51,25 @@ export interface Namer extends Pick<FileName, 'range'> {
  * in which the relative names of a file may start.
  */
 export function openNamers(
-  all: Files,
+  allFiles: Files,
   root: string,
   listLoaded: () => readonly string[],
   originsOf: OriginFinder,
 ): (path: string) => readonly Namer[] {
+  // A search holds the names in some files. A path is looked up in three searches: of the project's files, of the
+  // further files that are loaded, and of the templates in the folders around the path.
   const searches = once(() => {
-    const searchedFiles = listSearchedFiles(all, root);
+    const searchedFiles = listSearchedFiles(allFiles, root);
     const searchedSet = new Set(searchedFiles);
     const onlyLoaded = [...new Set(listLoaded())].filter((path) => !searchedSet.has(path));
-    // All environments of a project share the first search.
+    // `keep(owner, key, compute)` is a cache, through which all inventories of a project share the first search.
     return [
-      all.keep(openNamers, root, () => createSearch(all, root, searchedFiles)),
-      createSearch(all, root, onlyLoaded),
+      allFiles.keep(openNamers, root, () => createSearch(allFiles, root, searchedFiles)),
+      createSearch(allFiles, root, onlyLoaded),
     ];
   });
   const searchTemplatesAround = oncePerKey((folder) =>
-    createSearch(all, root, listTemplatesAround(all, root, folder)),
+    createSearch(allFiles, root, listTemplatesAround(allFiles, root, folder)),
   );
   return oncePerKey((path) =>
     [...searches(), searchTemplatesAround(dirname(path))].flatMap((search) =>
@@ -85,13 +87,13 @@ function mayNameFiles(place: ProjectPlace, path: string): boolean {
 }
 
 /** The files of a project in which names are searched. */
-export function listSearchedFiles(all: Files, root: string): readonly string[] {
-  return all.keep(listSearchedFiles, root, () => {
-    const files = openProjectFiles(all, [root]);
-    const walk = walkProject(all, root);
+export function listSearchedFiles(allFiles: Files, root: string): readonly string[] {
+  return allFiles.keep(listSearchedFiles, root, () => {
+    const files = openProjectFiles(allFiles, [root]);
+    const walk = walkProject(allFiles, root);
     const inVarsFolders = listVarsFolders(files, walk.varsParents).flatMap(files.listFiles);
     return [...walk.files, ...inVarsFolders].filter(
-      (path) => mayNameFiles({ files: all, root }, path) && files.admits(path),
+      (path) => mayNameFiles({ files: allFiles, root }, path) && files.admits(path),
     );
   });
 }
@@ -100,18 +102,18 @@ export function listSearchedFiles(all: Files, root: string): readonly string[] {
  * The files at or above a folder that include other templates, and that `listSearchedFiles` misses because of their
  * ending. A template can have any name, and finds what it includes below its own folder.
  */
-function listTemplatesAround(all: Files, root: string, folder: string): readonly string[] {
-  const { system } = all;
+function listTemplatesAround(allFiles: Files, root: string, folder: string): readonly string[] {
+  const { system } = allFiles;
   const isMissedTemplate = (path: string): boolean =>
-    !mayNameFiles({ files: all, root }, path) &&
+    !mayNameFiles({ files: allFiles, root }, path) &&
     system.realPath(path) === path &&
     system.kindOf(path) === 'file' &&
-    includesTemplate.test(readSource(all, path)?.text ?? '');
+    includesTemplate.test(readSource(allFiles, path)?.text ?? '');
   const listIn = (parent: string): readonly string[] =>
     listInFolder(system, parent).filter(isMissedTemplate);
   return pathAndParents(folder)
     .filter((parent) => isWithin(root, parent))
-    .flatMap((parent) => all.keep(listTemplatesAround, parent, () => listIn(parent)));
+    .flatMap((parent) => allFiles.keep(listTemplatesAround, parent, () => listIn(parent)));
 }
 
 function toNamer(written: WrittenName, path: string): Namer {

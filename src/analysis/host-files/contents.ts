@@ -182,10 +182,11 @@ export function describeFailure(
   // Captures `port` in "'dict object' has no attribute 'port'".
   const key = /has no attribute '([\w-]+)'$/.exec(message)?.[1];
   // `isSafeToShow` says that the engine's message quotes no value, and `subject` is the undefined variable, if any.
-  // `nameCulprit` gives the start of the sentence, such as "in `port + 1`, ".
+  // `nameCulprit` gives the start of the sentence, such as "in `port + 1`, ". A message that names the unsupported
+  // construct, the key or the missing name needs no such start.
   if (isSafeToShow && subject === undefined) {
-    const needsNoCode = kind === 'unsupported' || (key ?? missingName) !== undefined;
-    return needsNoCode ? message : nameCulprit(engine, failure) + (problem ?? message);
+    const namesItsCause = kind === 'unsupported' || (key ?? missingName) !== undefined;
+    return namesItsCause ? message : nameCulprit(engine, failure) + (problem ?? message);
   }
   const missing = kind === 'undefined' ? describeMissing(engine, failure, key) : undefined;
   return missing ?? nameCulprit(engine, failure) + (problem ?? problemsByKind[kind]);

@@ -162,11 +162,15 @@ function markOf(index: number): string {
   );
 }
 
+/** False for a character of `markOf`, which stands for a hole. */
 function isKnownCharacter(character = ''): boolean {
   return (character.codePointAt(0) ?? 0) < 0xf0000;
 }
 
-/** Whether two results of `ofSegments` differ, whatever their holes are. A hole that both have is the same in both. */
+/**
+ * Whether two results of `ofSegments` differ, whatever their holes are. A hole that both have is the same in both. With
+ * the holes X and Y, `X:80` certainly differs from `X:81` and from `Y:81`, but may equal `Y:80`.
+ */
 export function certainlyDiffer(...texts: readonly [string, string]): boolean {
   const [left = [], right = []] = texts.map((text) => Array.from(text));
   const shorter = Math.min(left.length, right.length);

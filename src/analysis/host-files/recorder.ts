@@ -70,6 +70,8 @@ export function createRecorder(parts: () => Evaluator['parts'], effort: Effort):
         isSecret: isHidden || path.some((key) => isPasswordName([key])),
       });
     },
+    // After `{{ url }}`, this gives the template in the value of `url`. The caller renders it piece by piece, so that
+    // the known parts of `"http://{{ ansible_fqdn }}:{{ port }}"` stay known.
     findLastTemplate() {
       const [text = '', scope] = lastTemplates.get(currentFrame()) ?? [];
       const { parse, lookUp, stack } = parts();
@@ -88,7 +90,8 @@ export function createRecorder(parts: () => Evaluator['parts'], effort: Effort):
     excuseByUnread(name) {
       const isMissed = (input: Input | Inputs): input is Input =>
         'kind' in input && input.kind === 'unset' && input.name === name;
-      // Mostly the expression itself has missed the name, so the far longer inputs of its variables come second.
+      // The direct inputs of the expression usually have the name, and are searched first. `listInputs` also gives the
+      // nested inputs of the variables that it has read, which are far more.
       const missed = inputs().findLast(isMissed) ?? listInputs(inputs()).findLast(isMissed);
       const unread = missed && unreadOfUnset.get(missed)?.();
       if (!unread?.length) return undefined;

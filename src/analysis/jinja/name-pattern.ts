@@ -23,10 +23,12 @@ export function replaceTemplates(
   replace: (code: string) => string = () => wildcard,
 ): string {
   const [open, close] = [text.indexOf('{%'), text.lastIndexOf('%}')];
+  // The statements become one empty expression: `a{% if x %}b{% endif %}c` gives `a{{}}c`.
   const plain =
     open < 0 ? text : `${text.slice(0, open)}{{}}${text.slice(Math.max(open, close) + 2)}`;
   let result = '';
   let offset = 0;
+  // A range has only the code, so the braces around it are searched.
   for (const { start, end } of codeRanges(plain, 'template')) {
     result += plain.slice(offset, plain.lastIndexOf('{{', start - 2));
     result += replace(plain.slice(start, end).trim());
@@ -81,6 +83,7 @@ export function mayNamePath(
     const end = text.replace(/^(?:(?:~[^/]*|\.\.?)(?:\/|$))+/, '');
     return end === '' || fitsPattern(`${wildcard}/${end}`.split(wildcard), path);
   }
+  // The folders before the first template, such as `/srv/app/` in `/srv/app/{{ stage }}/db.yml`.
   const folder = text.slice(0, (text.split(wildcard)[0] ?? '').lastIndexOf('/') + 1);
   return fitsPattern(posix.join(realPath(folder), text.slice(folder.length)).split(wildcard), path);
 }
@@ -98,6 +101,7 @@ export const anyName: NamePattern = ['', ''];
  * `^db_\d+|_port` gives `db_*` and `*_port*`.
  */
 export function patternsOfRegex(parts: NamePattern): readonly NamePattern[] {
+  // The regular expression may be computed itself. A space stands for each unknown part, and so ends a word.
   const expression = parts.join(' ');
   // With flags such as `(?i)` or an optional group, no word is certain.
   if (/\(\?[a-z]|\)[?*{]/.test(expression)) return [anyName];

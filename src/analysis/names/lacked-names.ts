@@ -67,10 +67,11 @@ function evaluateTask(
     .map(({ value }) => value);
   for (const { locals } of readItems(renderer, step, host).passes.slice(0, maxPasses)) {
     const scope = scopes.open({ step, host }, locals);
+    // A `when` of the task itself sees the item. A `when` of an include around it sees the variables of that include.
     const isFalse = ({ when }: Doubt): boolean => {
       if (when === undefined) return false;
-      const ofCondition = when.step === step ? scope : scopes.open({ step: when.step, host });
-      return decide(renderer, ofCondition, when.node) === false;
+      const scopeOfWhen = when.step === step ? scope : scopes.open({ step: when.step, host });
+      return decide(renderer, scopeOfWhen, when.node) === false;
     };
     if (doubts.some(isFalse)) continue;
     readAll(renderer, scope, values);

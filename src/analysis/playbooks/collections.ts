@@ -144,6 +144,7 @@ export function findCollectionPlaybook(
   folder: PlaybookFolder,
   name: string,
 ): string | undefined {
+  // `acme.web.db.setup.yml` gives `acme.web`, `db.setup` and `.yml`, and means the file `playbooks/db/setup.yml`.
   const [, collection, rest = '', extension] = /^(\w+\.\w+)\.([\w.]+?)(\.ya?ml)?$/.exec(name) ?? [];
   const home = collection && findCollection(system, folder, collection);
   if (home === undefined) return undefined;
@@ -162,13 +163,15 @@ export function findCollectionAround(
   folder: PlaybookFolder,
   playbook: string,
 ): string | undefined {
-  // In `…/ansible_collections/acme/web/playbooks`, the two parts after `index` are the name, and end the folder
-  // `around`.
+  // For `/x/ansible_collections/acme/web/playbooks/site.yml`, the name is `acme.web`, and the enclosing folder is
+  // `/x/ansible_collections/acme/web`. `home` is the folder in which Ansible would find that name.
   const parts = dirname(playbook).split(sep);
   const index = parts.indexOf('ansible_collections');
   if (index < 0 || index + 3 > parts.length) return undefined;
   const name = parts.slice(index + 1, index + 3).join('.');
   const home = findInstalled(system, folder, name) ?? findIn(system, folder.listPackaged(), name);
-  const around = parts.slice(0, index + 3).join(sep);
-  return home !== undefined && system.realPath(home) === system.realPath(around) ? name : undefined;
+  const enclosing = parts.slice(0, index + 3).join(sep);
+  return home !== undefined && system.realPath(home) === system.realPath(enclosing)
+    ? name
+    : undefined;
 }

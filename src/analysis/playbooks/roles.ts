@@ -63,23 +63,22 @@ export function readRoleTask(
     ...withCollections(outer, [...task.blocks, node]),
     isIncluded: how === 'include_role',
   };
-  const given = textOf(nodeAt(args, 'name') ?? nodeAt(args, 'role')) ?? '';
-  const written = (how === 'import_role' ? search.resolve?.(given, node) : undefined) ?? given;
-  const ofService = mapsOf(nodeAt(node, serviceVarsKey));
+  const written = textOf(nodeAt(args, 'name') ?? nodeAt(args, 'role')) ?? '';
+  // Ansible evaluates the name of an import while it loads the play, as `resolve` does. An include keeps its template.
+  const name = (how === 'import_role' ? search.resolve?.(written, node) : undefined) ?? written;
+  const serviceVars = mapsOf(nodeAt(node, serviceVarsKey));
   const use = (role: Role): RoleUse => ({
     role,
     how,
     node,
     vars,
     args,
-    ...(ofService.length > 0 && { vars: ofService, isOfService: true }),
+    ...(serviceVars.length > 0 && { vars: serviceVars, isOfService: true }),
   });
   const candidates =
-    how === 'include_role' && isTemplated(written)
-      ? listPossibleRoles(files, written, task, search)
-      : [];
+    how === 'include_role' && isTemplated(name) ? listPossibleRoles(files, name, task, search) : [];
   if (candidates.length > 0) return candidates.map(use);
-  const role = locateRole(files, written, node, search);
+  const role = locateRole(files, name, node, search);
   return [isGap(role) ? role : use(role)];
 }
 
@@ -198,8 +197,9 @@ function leadsOutside(files: ProjectFiles, path: string): boolean {
 }
 
 /**
- * Ansible sorts the names of each folder, and skips backups and folders with an extension. Joining the names with `\0`,
- * which sorts before any character, gives that order.
+ * The files that Ansible loads from a folder of variables, in its order. It skips `db.yml~`, `notes.txt`, and all in a
+ * folder with an extension, such as `old.d/`. It sorts the names within each folder, so `a/z.yml` comes before `a.yml`.
+ * Joining the parts of a path with `\0`, which sorts before any character, gives that order.
  */
 function inLoadOrder(paths: readonly string[], folder: string): readonly string[] {
   return paths

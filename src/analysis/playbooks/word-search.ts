@@ -46,7 +46,10 @@ const searchOfFile = oncePerObject(({ text }: Source) =>
   ),
 );
 
-/** Whether a file has the name as a word, perhaps right after an escape such as `\n`. It may say so too often. */
+/**
+ * Whether a file has the name as a word, perhaps right after an escape: `"a\nport"` has the word `nport`. The backslash
+ * is not checked, so the answer may be true too often.
+ */
 export function mayHaveName(source: Source, name: string): boolean {
   return ['', 'n', 'r', 't'].some((escape) => findWord(source, escape + name).length > 0);
 }
@@ -84,9 +87,11 @@ function scanThenIndex(
   });
   let searches = 0;
   return {
+    // The index has only single words, so a name such as `a-b` is always scanned for.
     search: (name) =>
       ++searches > maxSearches && /^\w+$/.test(name) ? (byWord().get(name) ?? []) : scan(name),
     listWords() {
+      // This builds the index, so all later searches may as well use it.
       searches = maxSearches;
       return byWord().keys();
     },

@@ -87,8 +87,8 @@ export function readResult(
   const frame = scope.frames.get(node);
   if (typeof value !== 'string' || frame === undefined) return value;
   const result = { kind: 'unsafe', value, source: node.source, start: node.start, end: node.end };
-  // The innermost frame is the reader's. `isHidden` caches the test, in which `hidePlainSecrets` returns the same
-  // object if it has nothing to hide.
+  // The result looks like a secret if `hidePlainSecrets` replaces it. `frame.isHidden` caches that answer. The reader,
+  // whose frame is the innermost, needs no answer if it has read such a secret before.
   innermost(state.stack).readsHidden ||= frame.isHidden ??=
     hidePlainSecrets(result, path) !== result;
   return value;

@@ -108,15 +108,19 @@ function listEntrances(project: Project, path: string): readonly Entrance[] {
 const indexIncludes = oncePerObject((project: Project) => {
   const { files } = project;
   const byFile = new Map<string, Entrance[]>();
-  const playFolders = listPlayFolders(project);
+  const [firstPlayFolder] = listPlayFolders(project);
   for (const file of listProjectFiles(project).filter(isTaskFile)) {
     const { root } = files.readIf(file, includesSomething) ? files.parseIf(file) : {};
     if (root === undefined) continue;
     const { role: rolePath } = classifyPath(project, file);
     const role = rolePath ? { name: '', path: rolePath } : undefined;
     const sections = mapsOf(root).flatMap((play) => listSections(play));
-    // A playbook starts its names in its own folder. For a file of tasks, the first folder of playbooks stands for all.
-    const [folder = project.openFolder(dirname(file))] = sections.length > 0 ? [] : playFolders;
+    // Included files are searched from the folder of a playbook. A playbook, which has `sections` such as `pre_tasks`,
+    // uses its own folder. A file of tasks may run in any playbook, so the first folder of playbooks stands for all.
+    const folder =
+      sections.length === 0 && firstPlayFolder
+        ? firstPlayFolder
+        : project.openFolder(dirname(file));
     for (const task of [root, ...sections].flatMap(readTasks).filter(includesTasks))
       for (const path of locateTasks({ project, folder, role, file }, task).paths)
         memo(byFile, files.realPath(path), () => []).push({

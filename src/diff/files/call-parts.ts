@@ -155,6 +155,7 @@ export function listChangedParts(digests: Digests, calls: Both<Call>): readonly 
         ({ kind }) => kind,
       ]);
       const changes = pairs.flatMap((pair) => compare({ ...change, ...pair }));
+      // The pairs have the order of the new list, so their old items are out of place if the order has changed.
       const isOnlyReordered =
         changes.length === 0 && pairs.some((pair, index) => pair.old !== old.items[index]);
       return isOnlyReordered ? [change] : changes;

@@ -60,7 +60,8 @@ export function judgeUnreached(
   if (!isBesidePlaybook) return outsideFolders;
   // `isNamed` says that only the playbooks of `--playbook` were read.
   if (projects.every(({ isNamed }) => isNamed)) return unreached('no-named-playbook');
-  // A missing role may read the `files/`, `templates/` and `vars/` beside its playbook.
+  // A missing role may read the `files/`, `templates/` and `vars/` beside its playbook. Without such a role, the file
+  // gets the fate of a template that no task names.
   return projects.some((project) => listMissing(project).length > 0)
     ? unexplained('no-known-task')
     : strayTemplate;
@@ -108,6 +109,7 @@ export function judgeContent(
     return files.new.system.kindOf(file.new) === undefined
       ? idle('no-task-used')
       : unexplained('no-task-uses');
+  // Tasks use the file, and none differs. Without a rendered text to check the edit against, it stays unexplained.
   if (anyRendering === undefined) return withoutEffect('only-content');
   return judgeTemplate(readTexts(), renderedTexts, finding.assumedNames);
 }

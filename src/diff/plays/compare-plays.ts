@@ -91,7 +91,8 @@ function mergeChanges(side: PlaySide, changes: readonly ChangeInPlays[]): readon
     const plays = unite(alike, (member) => member.plays);
     return {
       ...change,
-      // `derived` has the variables whose templates give another result because of the change.
+      // `derived` has the variables whose templates give another result because of the change. The list of the first
+      // change stays as it is, unless one of the others has such a list too.
       ...(others.some((member) => member.change.derived) && {
         derived: joinDerived(alike.flatMap((member) => member.change.derived ?? [])),
       }),

@@ -119,7 +119,7 @@ function listEditedConditions(edited: Both<readonly PlacedUnit[]>): readonly str
   );
 }
 
-/** The lines of a file that only one side has. */
+/** The lines of a file that only one side has. For the last line of the file, `isNextEdited` is true. */
 function listEditedLines(
   sides: Both<PlaySide>,
   file: ChangedFile,

@@ -73,6 +73,7 @@ export function compareCatalogs(
     lookupReaders: new Map(),
     hiddenCauses: new Map(),
   };
+  // Says whether the limit on the work leaves room to evaluate a step. If not, it notes the host as left out.
   const mayEvaluate = startWork(result);
   const { isOverLimit, isPastGate } = result.work;
   for (const pair of pairPlaybooks(sides, catalogs, edits, skips)) {
@@ -167,9 +168,9 @@ function isWanted(playbook: PlaybookComparison, row: number, host: string): bool
 }
 
 /**
- * `startWork` opens a small allowance of work beyond the limit, and returns the test for whether any is left. The rows
- * next to an edit get an allowance of their own, because a single step may have used up that of `mayEvaluate`. All
- * playbooks share it.
+ * Gives the `mayEvaluate` for the rows next to an edit. Each call of `startWork` opens a small allowance of work beyond
+ * the limit. These rows get a second allowance, because a single step may have used up the first. It is opened once,
+ * for all playbooks.
  */
 const startNearRows = oncePerObject(startWork);
 
@@ -186,6 +187,7 @@ function compareInLimit(
   const { result, stops, nearRows } = playbook;
   // Any step of the playbook will do to name it in such a note.
   const { step } = stops.new[0] ?? itemAt(stops.old, 0);
+  // `withoutLookupRows` may drop rows that only a lookup could tie to the change, if the change has shown already.
   const compareAll = (): readonly Difference[] =>
     compareHost(playbook, host, withoutLookupRows(playbook, host, rows));
   const limit = result.work.findExceeded(step, host);

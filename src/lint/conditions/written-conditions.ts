@@ -50,6 +50,7 @@ export const listTaskSources = oncePerObject((project: Project): readonly Source
 
 /** Returns a test for the folders whose nearest `ansible.cfg` is that of another project. */
 function createProjectTest({ files, root }: Project): (folder: string) => boolean {
+  // Undefined if the project has no `ansible.cfg` of its own. No folder then counts as another project.
   const ownConfigFolder = findHome(files.all.config());
   const isOfOtherProject = oncePerKey((folder): boolean => {
     if (
@@ -61,6 +62,7 @@ function createProjectTest({ files, root }: Project): (folder: string) => boolea
     // A role may have an `ansible.cfg` for its own tests, which does not make it a project.
     const startsProject =
       files.isFile(join(folder, 'ansible.cfg')) && basename(dirname(folder)) !== 'roles';
+    // Any other folder belongs to the same project as its parent.
     return startsProject || (folder !== root && isOfOtherProject(dirname(folder)));
   });
   return isOfOtherProject;

@@ -60,10 +60,11 @@ function listClashes(host: HostLayers): readonly Clash[] {
   const isPluginKnown = chosenBy === undefined || fixedText(chosenBy.entry.value) !== undefined;
   if (values.size < 2 || !isPluginKnown) return [];
   return Object.values(variables).flatMap((names): Clash | [] => {
-    // Of the names of one setting, the plugin prefers the last.
-    const weaker = names.flatMap((name) => values.get(name) ?? []);
-    const alias = weaker.pop();
-    const beaten = weaker.toSorted((a, b) => a.precedence - b.precedence).at(-1);
+    // Of the names of one setting that the host has, the plugin takes the last, such as `ansible_ssh_user`.
+    // Of the remaining names, the one with the highest precedence is the one that a user expects to win.
+    const candidates = names.flatMap((name) => values.get(name) ?? []);
+    const alias = candidates.pop();
+    const beaten = candidates.toSorted((a, b) => a.precedence - b.precedence).at(-1);
     if (alias === undefined || beaten === undefined || beaten.precedence < alias.precedence)
       return [];
     if (isHarmless(alias.entry, beaten.entry)) return [];
@@ -72,12 +73,15 @@ function listClashes(host: HostLayers): readonly Clash[] {
   });
 }
 
+/** Whether the two values mean the same, or one is computed from the other. */
 function isHarmless(alias: Entry, beaten: Entry): boolean {
   if (isSameData(alias.value, beaten.value)) return true;
   const aliasText = fixedText(alias.value);
   const beatenText = fixedText(beaten.value);
+  // `fixedText` is undefined for a template or a vault.
   if (aliasText === undefined || beatenText === undefined)
     return isMadeOf(alias, beaten) || isMadeOf(beaten, alias);
+  // `ansible_host_key_checking` is a boolean, for which `no` equals `false`.
   return alias.key.endsWith('_checking')
     ? isFalseText(aliasText) === isFalseText(beatenText)
     : aliasText === beatenText;
@@ -95,6 +99,7 @@ function report(clashes: readonly [Clash, ...Clash[]]): Foldable {
   const [{ alias, beaten, isCertain }] = clashes;
   const aliasName = alias.entry.key;
   const beatenName = beaten.entry.key;
+  // Findings with the same `fold.key` are printed as one, and `describe` then words the message for all their hosts.
   const describe = (_names: readonly string[], hosts: readonly string[]): string =>
     `Ansible connects to ${someNames(hosts)} with this \`${aliasName}\`, and ignores \`${beatenName}\`, which ${isCertain ? 'has' : 'may have'} another value`;
   const hosts = clashes.map(({ host }) => host);

@@ -42,7 +42,9 @@ export function findMisspelledKeys(
     ...[...variables, ...listOfPlays(project, variables)].map(({ entry }) => entry),
     ...listRoles(project).installed.flatMap((role) => readDefaults(project, role)),
   ];
-  return listAlike(entries).flatMap((maps) => (maps.length > minRatio ? check(project, maps) : []));
+  return listAlike(entries).flatMap((maps) =>
+    maps.length > minRatio ? checkMaps(project, maps) : [],
+  );
 }
 
 /** Groups the maps in the values of variables by their path, such as `users.*`. */
@@ -54,6 +56,7 @@ function listAlike(variables: readonly Entry[]): readonly (readonly MapNode[])[]
       return;
     seen.add(node);
     if (node.kind === 'list') for (const item of node.items) add(item, `${path}.*`);
+    // In a map of maps, such as `{ann: {…}, bob: {…}}`, the keys are names, and count like the places in a list.
     else if (node.entries.every(({ value }) => value.kind === 'map'))
       for (const { value } of node.entries) add(value, `${path}.*`);
     else {
@@ -65,20 +68,24 @@ function listAlike(variables: readonly Entry[]): readonly (readonly MapNode[])[]
   return [...byPath.values()];
 }
 
-function check(project: Project, maps: readonly MapNode[]): readonly Foldable[] {
-  const all = maps.flatMap((map) => map.entries.map((entry) => ({ map, entry })));
-  const byKey = groupedBy(all, ({ entry }) => entry.key);
+/** Reports the rare keys of similar maps that are probably slips for a common key. */
+function checkMaps(project: Project, maps: readonly MapNode[]): readonly Foldable[] {
+  const placedEntries = maps.flatMap((map) => map.entries.map((entry) => ({ map, entry })));
+  const byKey = groupedBy(placedEntries, ({ entry }) => entry.key);
   const count = (key: string): number => byKey.get(key)?.length ?? 0;
   const keys = [...byKey.keys()].filter(({ length }) => length >= minLength);
   const rare = keys.filter((key) => count(key) <= maxCount);
   const common = keys.filter((key) => count(key) >= minRatio);
   return [...findTwins(rare, common)].flatMap(([key, twins]) => {
+    // `differInLetters` rules out numbered keys, such as `port2` beside `port`.
     const twin = [...twins].find(
       (candidate) => count(candidate) >= minRatio * count(key) && differInLetters(key, candidate),
     );
     const places = firstOfEach(byKey.get(key) ?? [], ({ entry }) => identifyEntry(entry));
+    // If the project has the word anywhere but in these places, something may read the key.
     if (twin === undefined || listMentions(project, key).length > places.length) return [];
     return places.flatMap(({ map, entry }) => {
+      // A map that has both keys means two different things by them.
       if (findEntry(map, twin) !== undefined || isThirdParty(project, entry.source.path)) return [];
       const message = `nothing mentions the key \`${key}\`, and ${count(twin)} maps like this one have \`${twin}\``;
       const finding = diagnostic('lint/misspelled-key', entry, message, {

@@ -87,7 +87,8 @@ export function pairCalls(
     // Edited tasks that keep their module and subject, first with their name and then without.
     looseKey((call) => [moduleOf(call), nameOf(call), keyOfSubject(call)]),
     looseKey((call) => [moduleOf(call), keyOfSubject(call)]),
-    // A task with a name is paired by its role and that name, even if its module has changed.
+    // A task with a name is paired by its role and that name, even if its module has changed. Any other call must keep
+    // its module. So must a call with a `gap`, which stands for an unread role or file that `moduleOf` names.
     looseKey((call) => [
       call.role ?? '',
       nameOf(call),
@@ -124,6 +125,7 @@ export function findMoves(
     counts: (call: Call) => boolean,
   ): ReadonlySet<CallPair> => {
     const passesUnchanged = ({ old: from, new: to }: Both<PlacedCall>): boolean => {
+      // Tasks and handlers have separate orders, and changing places with an equal call has no effect.
       const isPassed = (call: Call): boolean =>
         counts(call) &&
         call.step.isHandler === to.call.step.isHandler &&

@@ -55,10 +55,11 @@ export function compareSkippedReaders(compared: CatalogDiff, origins: Origins): 
     );
   const isWorkSpent = work.startStage();
   for (const ofTask of splitBy(readers, ({ steps }) => steps.new.node)) {
-    // Once the limit on the work is spent, the hosts are only noted as left out. Until then, a task that some host runs
-    // is passed over, since it was compared already.
-    const isLeftOut = isWorkSpent();
-    if (!isLeftOut && ofTask.some(isRunByAnyHost)) continue;
+    // Past the limit on the work nothing is evaluated, not even which hosts get to the task. Each host that the change
+    // concerns is then noted as left out.
+    const isPastLimit = isWorkSpent();
+    // A task that some host runs has been compared already.
+    if (!isPastLimit && ofTask.some(isRunByAnyHost)) continue;
     for (const reader of ofTask) {
       const { steps, causes, playbook } = reader;
       const hosts = playbook.hosts
@@ -66,10 +67,11 @@ export function compareSkippedReaders(compared: CatalogDiff, origins: Origins): 
         .filter((host) => host !== otherHost && commonOf(causes, origins.ofHost(host)) !== noCauses)
         // The host must get as far as the `when` of the task, or that of an include around it.
         .filter(
-          (host) => isLeftOut || sideKeys.every((key) => findGate(catalogs[key], steps[key], host)),
+          (host) =>
+            isPastLimit || sideKeys.every((key) => findGate(catalogs[key], steps[key], host)),
         );
       for (const host of hosts)
-        if (isLeftOut || work.findExceeded(steps.new, host))
+        if (isPastLimit || work.findExceeded(steps.new, host))
           leaveOut(compared, 'calls', steps.new, host);
         else pushAll(differences, compareIfSwitchedOn(catalogs, reader, host));
     }
