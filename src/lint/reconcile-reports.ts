@@ -69,8 +69,8 @@ function createNeedTest(system: System, reports: Reports): (finding: Diagnostic)
 }
 
 /**
- * Gives the findings about the same lines, whose messages list different hosts, the message of the first inventory,
- * followed by "likewise in" and the other inventories.
+ * Two inventories may report the same lines with messages that list different hosts. Both findings then get one
+ * message, so that they are printed once: that of the first inventory, followed by "likewise in" and the others.
  */
 function wordAlike(system: System, reports: Reports): Replacements {
   const identify = ({ code, span, related }: Diagnostic): string =>
@@ -89,6 +89,7 @@ function wordAlike(system: System, reports: Reports): Replacements {
     );
     if (differing.length === 0) return [];
     const message = `${first.message}; likewise in ${someNames(differing.map(({ file }) => file))}`;
+    // If the first inventory has further findings at these lines, they keep their own messages.
     return same
       .filter(({ file, finding }) => file !== firstFile || finding === first)
       .map(({ finding }) => [finding, { ...finding, message }] as const);

@@ -188,12 +188,13 @@ function mayWriteFiles({ text }: Source): boolean {
 type GrowingFile = HostFile & { writes: FileWrite[] };
 
 /**
- * A write without conditions replaces the earlier ones. But if `a.conf` and then `b.conf` are copied to `/etc/app`,
- * that may be a folder. The earlier file then lies *beside* the later one, so it stays, with that as its condition.
+ * Adds a write to a file. A write without conditions replaces the earlier writes, with one exception. If `a.conf` and
+ * then `b.conf` are copied to `/etc/app`, the destination may be a folder, in which `a.conf` lies *beside* `b.conf`.
+ * So the write of `a.conf` stays, and gets the condition "the destination is a folder". `liesBeside` tests for it.
  */
 function addWrite(file: GrowingFile, write: FileWrite): void {
   const replaced = write.conditions.length === 0 ? file.writes : [];
-  // The write inherits `mode`, `owner` and `group` from those that it replaces.
+  // The write inherits `mode`, `owner` and `group` from the writes that it replaces, except those of a file beside it.
   const withAttributes = keepAttributes(
     replaced.filter((earlier) => !liesBeside(earlier)),
     write,
@@ -232,7 +233,8 @@ function listRunners(
  * a `copy` with `content`, always write a file.
  */
 function mayLieBeside(earlier: FileWrite, later: FileWrite): boolean {
-  // The name is empty for a write that cannot go into a folder.
+  // Only the write of a task has a `dest`, and a `copy` with `content` has no `source`. If one is missing, the
+  // name is empty.
   const names = [earlier, later].map(({ source = '', dest }) => (dest ? basename(source) : ''));
   return names[0] !== names[1] && !names.includes('');
 }

@@ -43,18 +43,19 @@ export function findRefusalsOfInclude(step: Step): readonly JudgedRefusal[] {
 const judgeIncluded = oncePerObject((step: Step): readonly JudgedRefusal[] => {
   const { run, play, use, path, scope, isHandler } = step;
   const { project, controller, keep } = run.interpreter;
-  const listRefusals = (): readonly Refusal[] => {
-    // The start of a file has a `path`, and the start of a role has only the `use` of that role.
-    if (path === undefined) return use ? listRoleRefusals(project, play, use) : [];
-    const form = isHandler ? 'tasks or handlers' : 'tasks';
-    const place = { ...placeOf(step), file: path };
-    return listFileRefusals(play, { place, search: scope.search, form });
-  };
-  // `keep` is a cache, so a file is checked once for each search path of roles.
+  const checkRole = (): readonly Refusal[] => (use ? listRoleRefusals(project, play, use) : []);
+  // The start of a file has a `path`, and the start of a role has only the `use` of that role. `keep` is a cache, so a
+  // file is checked once for each search path of roles.
   const refusals =
     path === undefined
-      ? listRefusals()
-      : keep(scope.search, `refusals ${isHandler} ${path}`, listRefusals);
+      ? checkRole()
+      : keep(scope.search, `refusals ${isHandler} ${path}`, () =>
+          listFileRefusals(play, {
+            place: { ...placeOf(step), file: path },
+            search: scope.search,
+            form: isHandler ? 'tasks or handlers' : 'tasks',
+          }),
+        );
   return judgeRefusals(project, controller?.version, refusals);
 });
 

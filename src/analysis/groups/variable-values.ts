@@ -49,6 +49,7 @@ export function openValueFinder(project: Project, inventory: OpenInventory): Val
     const loops = variable === 'item' ? listOuterLoops(project, place) : [];
     if (loops.length > 0) return loops;
     // Many roles use names such as `service`, so if this role sets the name, the values in other roles do not count.
+    // A value outside all roles, for which `roleOf` is undefined, always counts.
     const written = listWritten(variable);
     const role = roleOf(place);
     const isSetInRole = role !== undefined && written.some(({ span }) => roleOf(span) === role);

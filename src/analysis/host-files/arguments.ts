@@ -7,6 +7,12 @@
  *
  * A leaf is a list of such pieces, its *segments*. Each remembers the code that gave it (`written`), and what that code
  * has read (`inputs`).
+ *
+ * For `users: ["{{ admins }}"]`, where `admins` is a list, the functions call each other in this order:
+ * 1. `readNode` walks the YAML of the task, and hands the string to `readTemplate`.
+ * 2. `readTemplate` evaluates the expression, and hands the resulting list to `splitValue`.
+ * 3. `splitValue` takes the list apart. An item may be a template itself, so each goes to `evaluatePart`.
+ * 4. `evaluatePart` hands the value of the item back to `splitValue`. If it gets none, `renderPart` makes the leaf.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { isRedacted } from '../../base/secrecy/secrecy.js';
@@ -80,7 +86,7 @@ function readNode(job: ArgumentJob, node: Node, path: Path): Argument | undefine
     if (node.kind === 'string' || node.kind === 'unsafe') return textArgument(node.value);
   }
   // What is left is a secret, or a scalar that is no string.
-  return readPart(job, {
+  return evaluatePart(job, {
     raw: job.engine.convert(node, path, job.scope),
     written: pathText(path),
     inputs: [],
@@ -118,16 +124,16 @@ function readTemplate(job: ArgumentJob, text: string): Argument | undefined {
     const written = text.replaceAll(/^\{\{[-+]?\s*|\s*[-+]?\}\}\n?$/g, '').replaceAll(/\s+/g, ' ');
     // If a newline follows the expression, Ansible keeps it in a string. Rendering below does that.
     if (typeof captured.value !== 'string' || !text.endsWith('\n'))
-      return readValue(job, { raw: captured.value, written, inputs: captured.inputs, depth: 0 });
+      return splitValue(job, { raw: captured.value, written, inputs: captured.inputs, depth: 0 });
   }
   const segments = render(job, text);
   const [only, second] = segments;
   // From 2.19 on, a template without output is null.
   if (only === undefined && !engine.isOldCore)
-    return readValue(job, { raw: null, written: text, inputs: [], depth: 0 });
+    return splitValue(job, { raw: null, written: text, inputs: [], depth: 0 });
   // A template whose whole output is one value, as with `{% if on %}{{ ports }}{% endif %}`, keeps its type too.
   if (only?.kind === 'value' && second === undefined)
-    return readValue(job, { ...only, raw: only.value, depth: 0 });
+    return splitValue(job, { ...only, raw: only.value, depth: 0 });
   return { kind: 'leaf', segments };
 }
 
@@ -135,15 +141,15 @@ function readTemplate(job: ArgumentJob, text: string): Argument | undefined {
  * Evaluates a part that may still be lazy, such as an item that is a template itself. `givenExpression` just reads the
  * part. If that gives no value, rendering the part gives its hole or its failure.
  */
-function readPart(job: ArgumentJob, part: ResultPart): Argument | undefined {
+function evaluatePart(job: ArgumentJob, part: ResultPart): Argument | undefined {
   const captured = job.engine.capture(job.scope, givenExpression, part.raw);
   return 'value' in captured
-    ? readValue(job, { ...part, raw: captured.value, inputs: [part.inputs, captured.inputs] })
+    ? splitValue(job, { ...part, raw: captured.value, inputs: [part.inputs, captured.inputs] })
     : renderPart(job, part);
 }
 
 /** Splits an evaluated part into leaves. The items of a list or map may still be lazy. */
-function readValue(
+function splitValue(
   job: ArgumentJob,
   part: ResultPart & { readonly raw: Value },
 ): Argument | undefined {
@@ -170,7 +176,7 @@ function readValue(
     container.kind,
     container.parts.map(([key, raw], index) => [
       key,
-      readPart(job, {
+      evaluatePart(job, {
         raw,
         written:
           container.kind === 'map' ? `${containerCode}.${key}` : `${containerCode}[${index}]`,

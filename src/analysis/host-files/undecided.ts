@@ -91,6 +91,7 @@ export function createTracer(
   findShared: SharedTraces,
 ): Tracer {
   const traced = new Map<Step, Map<string, Inputs>>();
+  // How many traces are being computed inside each other. `atDepth` sets the count for the duration of one action.
   let depth = 0;
   const atDepth = <T>(inner: number, action: () => T): T => {
     const outer = depth;
@@ -117,8 +118,10 @@ export function createTracer(
       const decideHere = (): boolean | Inputs => tracer.decide(open(viewpoint), condition);
       // Only the condition of an include with a loop is judged at a step that is no task.
       if (step.task || !engine.isCompared) return decideHere();
-      // This is just `viewpoint.host`. Getting it through `ask` keeps other hosts from sharing the result.
+      // `host` equals `viewpoint.host`. Hosts share a result if they give the same answers to `ask`, so asking for the
+      // name keeps the result from being shared.
       const host = step.run.interpreter.sharing.ask(String, viewpoint.host);
+      // The depth starts again at 0, so the cached result does not depend on the depth of the first caller.
       return traceOnce(decidedLoops(engine)(step), `${host} ${condition.start}`, () =>
         atDepth(0, decideHere),
       );
@@ -210,7 +213,7 @@ function decide(
   };
   /** The trace of the whole condition, which is tested first. */
   let wholeTrace: Inputs | undefined;
-  // `decideCondition` asks for negations, since these are always booleans. The answers are kept by the negated part.
+  // `decideCondition` asks for negations, since these are always booleans. This maps `x` to the answer for `not x`.
   const negations = new Map<Expression['node'], ReturnType<typeof evaluate>>();
   const holds = decideCondition(condition, (expression) => {
     const { node } = expression;
@@ -226,13 +229,13 @@ function decide(
   if (holds !== undefined || wholeTrace === undefined || parsed === undefined) return holds;
   if (!engine.isCompared || isTemplate(condition)) return [wholeTrace];
   // Only a run decides the condition. Each operand of `and` gets its own trace, so that their order does not count.
-  const inputs = wholeTrace;
+  const traceOfWhole = wholeTrace;
   return listOperands(parsed.node, 'and').flatMap((operand) => {
     const result = memo(negations, operand, () => evaluate(negationOf(parsed, operand)));
     // If its negation is false, the operand holds.
     if (result === false) return [];
     // An operand without a trace of its own counts as the whole condition.
-    return [typeof result === 'object' ? result : [inputs, decisive('', parsed.text)]];
+    return [typeof result === 'object' ? result : [traceOfWhole, decisive('', parsed.text)]];
   });
 }
 

@@ -125,7 +125,8 @@ export function findRole(files: ProjectFiles, name: string, search: RoleSearch):
   const { folder, parent, isIncluded } = search;
   const { system } = files;
   // The *default collection* is the first in which Ansible looks for a short name. Importing a playbook of a collection
-  // changes it, so `run` has its value when the play is loaded, and when all plays are, as an include sees it.
+  // changes the default. An entry of `roles` sees the default at the time when its play is loaded (`atLoad`). An
+  // include is looked up later, and sees the default after all plays are loaded (`atEnd`).
   const defaultCollection = isIncluded === true ? folder.run?.atEnd : folder.run?.atLoad;
   const isRole = (path: string): boolean => files.listNames(path).length > 0;
   // Captures the collection `acme.web` and the role `proxy` in `acme.web.proxy`.
@@ -175,8 +176,8 @@ function listSearched({
   isIncluded,
 }: RoleSearch): readonly string[] {
   if (parent !== undefined) return [parent.collection ?? [], parent.defaultCollection ?? []].flat();
-  // The default collection goes in front of the keyword's list when Ansible loads that. Only an include without such a
-  // list gets the later value.
+  // Ansible puts the default collection in front of the list in `collections` when it loads the play. So an include
+  // gets the later default, `atEnd`, only if there is no such list.
   const defaultCollection =
     isIncluded === true && collections.length === 0 ? run?.atEnd : run?.atLoad;
   return defaultCollection === undefined || collections.includes(defaultCollection)

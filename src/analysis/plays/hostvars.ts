@@ -51,16 +51,16 @@ export function readOfHost(
 ): Value {
   const { step } = reader;
   const { apart, ask } = step.run.interpreter.sharing;
-  // A result is computed once for all readers that give the same answers to `ask` (`by-host.ts`). `apart` keeps the
-  // questions about `host` from counting as questions about the reader. `readRanks` picks the winner
-  // among the sources of variables that `inHostvars` lists.
+  // If a hundred web servers read `hostvars.db1.port`, they should share one result. They do if they give the same
+  // answers to all questions that go through `ask` (`by-host.ts`). Inside `apart`, questions are not recorded, so those
+  // about `db1` do not count. `readRanks` picks the winner among the sources of variables that `inHostvars` lists.
   const value = apart(() =>
     mayRace(step, host, name)
       ? unknownValue('order', step.node)
       : readRanks(inHostvars, { step: fromOutside(step), host }, name),
   );
-  // A host that reads itself knows which conditions it has met, so it may know more. A result that depends on who
-  // the reader is cannot be shared with other readers, so this is asked only if the value is not known.
+  // If `db1` reads its own entry, the conditions around the step are known to hold for it, which may settle the value.
+  // Asking whether the reader is `db1` gives that host a result of its own, so it is done only for an unsettled value.
   const readsItself =
     value.kind !== 'known' &&
     reader.host !== undefined &&

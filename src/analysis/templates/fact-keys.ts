@@ -69,13 +69,23 @@ export type WrongKey =
   | { readonly cause: 'connection' | 'magic'; readonly variable: string }
   | { readonly cause: 'prefix' | 'local' | 'dotted'; readonly path: readonly string[] };
 
-/** Undefined if gathering may give the key. A cacheable `set_fact` or a module can add any key without the prefix. */
+/**
+ * Says why gathering never gives a key of `ansible_facts`. Undefined for any other key than these five kinds, since a
+ * cacheable `set_fact` or a module can add any key without the prefix.
+ *
+ *     the key               the cause     where the value is
+ *     lsb.codename          dotted        ansible_facts['lsb']['codename']
+ *     local                 local         ansible_facts['ansible_local']
+ *     user                  connection    ansible_user
+ *     inventory_hostname    magic         inventory_hostname
+ *     ansible_hostname      prefix        ansible_facts['hostname']
+ */
 export function explainWrongKey(key: string): WrongKey | undefined {
   const [head = '', ...below] = key.split('.');
-  const name = nameOfFact(head);
-  const right = keyOfFact(name);
-  if (below.length > 0 && mapKeys.has(right)) return { cause: 'dotted', path: [right, ...below] };
-  if (key === 'local') return { cause: 'local', path: [right] };
+  const correctHead = keyOfFact(nameOfFact(head));
+  if (below.length > 0 && mapKeys.has(correctHead))
+    return { cause: 'dotted', path: [correctHead, ...below] };
+  if (key === 'local') return { cause: 'local', path: [correctHead] };
   const variable = isInHostvars(key) ? key : nameOfFact(key);
   if (settingNames.has(variable)) return { cause: 'connection', variable };
   if (isInHostvars(variable) || isSetByPlay(variable)) return { cause: 'magic', variable };

@@ -37,8 +37,8 @@ export function combineViews(
     const isTakenFrom = (index: number, name: string): boolean =>
       !disputed.has(name) && (firstViewByName.get(name) ?? 0) === index;
     const hostInFirstView = hostInViews[0]?.[0] ?? listed;
-    // The `rank` of a variable is the index of its name in `names`, which differs between the views. Its `id` marks a
-    // value that several hosts share, and -1 means none.
+    // The `rank` of a variable is the index of its name in the `names` of its view, and has to become the index in the
+    // combined `names`. An `id` marks a value that several hosts share, and -1 takes that mark away.
     const variables = (): readonly Variable[] =>
       hostInViews
         .flatMap(([host, view], index) =>
@@ -62,6 +62,8 @@ export function combineViews(
     const varsFiles = hostInViews.flatMap(([{ files }]) => files ?? []);
     // `isAlone` says that the host shares its lists with no other.
     const combined = { ...hostInFirstView, isAlone: true, variables };
+    // A host's `files` say which variables files it gets, and list its layers. They need combining only if the host is
+    // in several views, and has such files in one of them.
     if (hostInViews.length === 1 || varsFiles[0] === undefined) return combined;
     const fileNames = new Map(varsFiles.flatMap((files) => [...files.names]));
     return { ...combined, files: { ...varsFiles[0], names: fileNames, listLayers } };

@@ -121,8 +121,9 @@ interface Interest {
 }
 
 /**
- * The variables that matter, and that a place sets which only may apply. A gap or a computed name may set any of them.
- * If no variable matters, the result then has `anyName`, so that the caller still finds the gaps.
+ * Lists the used variables whose values a run may override on the host. These are the ones that are set in a place
+ * which may or may not apply, such as a group that the host may join. A gap or a computed name may set anything, so
+ * with one of these, all `usedNames` are listed. If that list is empty, `anyName` lets the caller still find the gaps.
  */
 function listNamesToCheck(
   plays: Plays,

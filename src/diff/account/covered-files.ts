@@ -29,8 +29,8 @@ export function withoutCovered(
   const uses = once(() => listUses(compared));
   return listed.flatMap((entry) => {
     const file = byName.get(entry.file);
-    // A file stays listed if it has a reason of its own, or was removed although a play still names it. All stay if a
-    // limit on the work has left hosts out of the comparison.
+    // A file stays listed if it has a reason of its own, or was removed although a play still names it. All files stay
+    // listed if a limit on the work has left hosts out of the comparison.
     if (
       file === undefined ||
       entry.reason !== undefined ||
@@ -107,8 +107,8 @@ function listUses({ reached, playbooks, catalogs, differences }: CatalogDiff): U
       gaps.flatMap(({ name, span }) => (isOurs(name) ? [] : span.source.path)),
     );
     for (const { step, missed } of playbooks.flatMap(({ stops }) => stops[key])) {
-      // `missed` is set if the step leads to a role or file that could not be read. That may use any file, unless it is
-      // a missing role. So may an `include_vars` whose file was not read.
+      // Two kinds of steps may use any file of their role, and any file outside roles. One leads to a role or file that
+      // could not be read (`missed`), other than a missing role. The other is an `include_vars` with an unread file.
       const mayUseAnyFile = missed
         ? missed.gap.kind !== 'missing-role'
         : step.task?.action === 'include_vars' &&

@@ -45,8 +45,8 @@ export function listUnfoundFiles(
       const edited = ofRole.filter((file) => differs(files, file));
       if (edited.length === 0 || system.kindOf(folder) === undefined) return [];
       const missing = listProjects().flatMap(listMissingRoles);
-      // The folder may hold a role that a play names and Ansible does not find. Failing that, such a role may lie
-      // beside the folder and use it, which matters only if no play is known to use the edited files.
+      // The first possible reason is that the folder holds a missing role. The second is that a missing role lies
+      // beside the folder and depends on it. The second counts only if no play is known to use the edited files.
       const reason =
         explainUnfound(files.new, folder, missing) ??
         (edited.some((file) => claimed.has(file.new))
@@ -79,9 +79,10 @@ export function explainNamesake(project: Project, folder: string): UnfoundRole |
   const { all: files } = project.files;
   const reason =
     explainUnfound(files, folder, missing) ?? explainByNeighbour(files, folder, missing);
-  return (
-    reason && (listRoleUses(project).some((use) => use.role.path === folder) ? undefined : reason)
-  );
+  // The uses of roles are listed only if there is a reason to give.
+  return reason && listRoleUses(project).some((use) => use.role.path === folder)
+    ? undefined
+    : reason;
 }
 
 /** The setting with which Ansible would find one of the `missing` roles in this folder. */

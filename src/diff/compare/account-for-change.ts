@@ -64,7 +64,7 @@ export function accountForChange(
 ): Remainder {
   const [first] = coverages;
   if (first === undefined) return { comparesTasks, doubts: [] };
-  // All inventories have the same two sets of files.
+  // `files` reads the old and the new version of the project, which are the same for all inventories.
   const files = filesOfOrigins(first.origins);
   const listProjects = once(() => openProjects(system, coverages));
   const claimed = listClaimed(coverages);
@@ -73,7 +73,7 @@ export function accountForChange(
     (file) => !claimed.has(file.new),
   );
   const withComparedTasks = coverages.filter(({ evidence }) => evidence !== undefined);
-  // The files that steps 1 and 3 check: all changed files of these inventories, and the unclaimed ones.
+  // Steps 1 and 3 check the unclaimed files, and all changed files of the inventories whose tasks were compared.
   const changed = distinctFiles([
     ...withComparedTasks.flatMap(({ claims }) => claims.all),
     ...unclaimed,
@@ -83,6 +83,7 @@ export function accountForChange(
     withComparedTasks.length === coverages.length
       ? withComparedTasks.flatMap(({ evidence }) => evidence?.projects.new ?? [])
       : listProjects();
+  // The part of the review for each inventory has named some files already. Steps 1 and 3 skip these.
   const namedByInventories = new Set(
     coverages.flatMap(({ comparison }) => (comparison ? listWholeFiles(comparison) : [])),
   );
@@ -90,19 +91,19 @@ export function accountForChange(
   // `ansible.cfg` refers to, and those whose executable bit changes.
   const search = { files, hosts, claimed, listProjects: reuseOrListProjects };
   const ofSettingsAndModes = listUnseenEdits({ files, coverages, unclaimed, listProjects, hosts });
-  const invisibleFiles = [...listUnfoundFiles(changed, search), ...ofSettingsAndModes].filter(
+  const filesOfStepOne = [...listUnfoundFiles(changed, search), ...ofSettingsAndModes].filter(
     ({ file }) => !namedByInventories.has(file),
   );
   // Step 2. An unclaimed file is named if it may matter, as when `findDoubt` gives a reason. The others are counted.
-  const invisibleNames = new Set(invisibleFiles.map(({ file }) => file));
+  const namedInStepOne = new Set(filesOfStepOne.map(({ file }) => file));
   const otherUnclaimed = unclaimed.filter(
-    (file) => !invisibleNames.has(displayName(files.new.system, file.new)),
+    (file) => !namedInStepOne.has(displayName(files.new.system, file.new)),
   );
   const findDoubt = createReasonFinder(files.new, coverages, listProjects);
   const comparisons = coverages.map(({ comparison }) => comparison);
   const surroundings = { files, hosts, findDoubt, comparisons, listProjects };
   const doubtsOfUnclaimed = accountForRest(otherUnclaimed, surroundings);
-  const doubts = [...doubtUncompared(invisibleFiles), ...doubtsOfUnclaimed];
+  const doubts = [...doubtUncompared(filesOfStepOne), ...doubtsOfUnclaimed];
   // A role or collection that is not installed may read a file that nothing else uses.
   const missing = hasUnclaimedContent(doubtsOfUnclaimed) ? listProjects().flatMap(listMissing) : [];
   for (const { name } of missing) doubts.push({ kind: 'missing-code', name });

@@ -78,9 +78,9 @@ export async function compareChosen(
   settings: ListSettings,
 ): Promise<Result<readonly ComparedEntry[], GitFailure>> {
   const { system } = machine;
-  // The main inventory is compared even if the change does not affect it. A sole inventory is always the main one.
-  // Among several, only the output for programs (JSON) has a main one, which is the default inventory, and not just a
-  // subfolder of it (`isPart`). `isSole` is either true or undefined.
+  // The main inventory is compared even if the change does not affect it. With `isSole`, which is true or undefined,
+  // there is one inventory, and it is the main one. With several inventories, there is a main one only in the output
+  // for programs (JSON). It is then the default inventory (`isMain`), and not just a subfolder of that (`isPart`).
   const main = pairs.find(
     (pair) =>
       settings.isSole ??
@@ -196,12 +196,12 @@ async function compareEntry(
   const withSources = allowsStandIns ? withMissingSources(pair) : pair;
   const isAffectedOrMain = context.isMain || mayBeAffected(machine, pair, settings);
   // The change may leave the inventory itself alone, and still edit a file that its plays use.
-  const isReached =
+  const isReachedOnlyByPlays =
     !isAffectedOrMain && reachesEnvironment(machine.system, withSources, pair.changed);
   const entryWith = (outcome: ComparedEntry['inventory']['outcome']): ComparedEntry =>
-    toEntry(pair, outcome, context.isMain, isReached);
+    toEntry(pair, outcome, context.isMain, isReachedOnlyByPlays);
   const attempt =
-    isAffectedOrMain || isReached
+    isAffectedOrMain || isReachedOnlyByPlays
       ? await compare(machine, withSources, settings, pair.changed)
       : undefined;
   // Only Git can fail the attempt. If a side cannot be read, there are no `findings`, and `sides` say why.
@@ -212,13 +212,14 @@ async function compareEntry(
     const result = { ...findings, comparison: warnOfLostInventory(pair, advised, settings) };
     return ok({ ...entryWith({ status: 'compared', result }), coverage: result, counted: sides });
   }
-  // There is no comparison. Either none was needed, or the inventory could not be read. It is *absent* if neither side
-  // has its sources.
   const coverage = claimCauses(machine, pair);
+  // Without an `attempt`, no comparison was needed. But an *absent* inventory, whose sources neither side has, is known
+  // to be unaffected only if these lie in an untouched submodule.
   if (attempt === undefined && (!isAbsent(pair) || isInUntouchedSubmodule(machine, pair)))
     return ok({ ...entryWith({ status: 'unaffected' }), coverage });
+  // What is left is an inventory that could not be read.
   const { reason, isFailure } = await explainRefusal(pair, sides, settings, context.others);
-  if (isFailure && mayFail(isReached, settings))
+  if (isFailure && mayFail(isReachedOnlyByPlays, settings))
     return ok({ ...entryWith({ status: 'errors', reason }), coverage, counted: sides });
   // Without a reason, the files of a side have errors. These are printed, but do not fail the command.
   const advisory = reason === undefined ? sides : [];

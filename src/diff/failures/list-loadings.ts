@@ -72,8 +72,10 @@ export function listPlaybooks(
     listHosts: () => listHosts().map((host) => ({ host, conditions: [] })),
   });
   const usingSuspects = findReachedPlaybooks(sides, suspects);
+  // The playbooks that are checked as single files start out as those that could not be read. Two loops correct that.
   const withoutPlays = indexInvalidPlaybooks(side);
-  // An edit can break a playbook so much that it no longer looks like one. The other side then shows what it is.
+  // The first loop adds each edited file that looks like a playbook on the other side, since the edit may have broken
+  // it so much that it no longer looks like one on this side.
   for (const { kind, paths, listHosts } of suspects)
     if (
       kind === 'playbook' &&
@@ -81,7 +83,8 @@ export function listPlaybooks(
       usingSuspects.has(side.identify(paths[key]))
     )
       withoutPlays.set(paths[key], listHosts);
-  // A playbook whose plays were read after all is not checked as a single file. `isNamed` is true with `--playbook`.
+  // The second loop removes the playbooks whose plays were read after all, provided that they evidently are playbooks
+  // or that `--playbook` names them (`isNamed`).
   for (const { path } of withoutPlays.size === 0 ? [] : project.playbooks)
     if (project.isNamed || looksLikePlaybook(side, path))
       withoutPlays.delete(realPathOn(side, path));

@@ -38,7 +38,7 @@ function sameValue(old: UseResult, current: UseResult): boolean {
 
 /** Lists the changed declarations of upstreams, and then the references whose type or value has changed. */
 export function compareUpstreams(sides: Both<Side>): Change[] {
-  // Of several references to one export, the first one counts.
+  // Of several references to one export, the first one counts. `indexByName` keeps the last, so the list is reversed.
   const references = mapBoth(sides, ({ uses }) => indexByName(uses.toReversed()));
   return [
     ...compareDeclarations(sides),

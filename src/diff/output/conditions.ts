@@ -23,20 +23,20 @@ const maxLength = 80;
 
 /**
  * Words the conditions of all ways to one task. Only `when` is printed. Other conditions get a label such as
- * "(rescue)", or with `-v` a description. `edited` is the line of the entry that shows an edited `when`, which is
- * then not repeated.
+ * "(rescue)", or with `-v` a description. If the `when` itself is edited, `editedWhen` is the line that shows the edit.
+ * The conditions in that line are then not repeated, and "handler" is the only label.
  */
 export function describeWays(
   ways: Group<Guarded>,
   isVerbose: boolean,
-  edited = '',
+  editedWhen = '',
 ): readonly [label: string, condition: string] {
   const labels = [
     ...(ways[0].isHandler ? ['handler'] : []),
-    ...(isVerbose || edited !== '' ? [] : listLabels(ways)),
+    ...(isVerbose || editedWhen !== '' ? [] : listLabels(ways)),
   ];
   const label = labels.length === 0 ? '' : `(${labels.join(', ')})`;
-  const describe = (some: readonly Guarded[]): string => describeAny(some, isVerbose, edited);
+  const describe = (some: readonly Guarded[]): string => describeAny(some, isVerbose, editedWhen);
   // Each host gets the condition of its own ways. With a single way, all hosts have the same, so that is skipped.
   const visits =
     ways.length > 1 ? ways.flatMap((way) => way.hosts.map((host) => ({ host, way }))) : [];
@@ -66,14 +66,14 @@ export function listLabels(ways: readonly Guarded[]): readonly string[] {
 }
 
 /** The condition under which at least one of the ways is taken. Empty if the task runs in any case. */
-function describeAny(ways: readonly Guarded[], isVerbose: boolean, edited: string): string {
+function describeAny(ways: readonly Guarded[], isVerbose: boolean, editedWhen: string): string {
   const allConditions = joinConditions(ways.map(({ conditions }) => conditions));
   const guards = joinConditions(ways.map((way) => way.guards));
-  // The condition that every handler has, that it is notified, does not count.
+  // A handler always has one condition beside its `when`, which is that a task notifies it. That one does not count.
   const hasMoreThanWhen =
     allConditions.length > guards.length + Number(ways[0]?.isHandler === true);
   const unedited = (isVerbose && hasMoreThanWhen ? allConditions : guards).filter(
-    (text) => !edited.includes(text),
+    (text) => !editedWhen.includes(text),
   );
   // Conditions are kept from the start, for as long as they fit. If not even the first does, a short form is printed.
   let room = isVerbose ? Infinity : maxLength;

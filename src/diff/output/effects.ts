@@ -67,6 +67,7 @@ function keyOfEdit(effect: Effect): unknown {
 
 /** The words and signs of a text, without the name of the first host. */
 function listWords(text: string, [host = '']: readonly string[]): readonly string[] {
+  // Spaces at the edges of all words turn `web1:80` into ` web1 : 80 `, so the host `web1` does not match in `web10`.
   const spaceOut = (part: string): string => part.replaceAll(/\b/g, ' ');
   return spaceOut(text).replaceAll(spaceOut(host), ' ').match(/\S+/g) ?? [];
 }

@@ -96,8 +96,8 @@ export function findReaches(
     return [];
   };
   const users = findUsersOn(sideKey);
+  // This quick test spares the search among the old playbooks. A file without users is judged by its ending.
   const mayBePlaybook = users[0] ? users[0].kind === 'playbook' : /\.ya?ml$/.test(file.old);
-
   if (sideKey === 'old' || !mayBePlaybook || !existsOn(sides.old, file.old)) return users;
   const wasPlaybook = sides.old.allPlays().project.playbooks.some(({ path }) => path === file.old);
   return wasPlaybook ? [...users, ...findUsersOn('old')] : users;

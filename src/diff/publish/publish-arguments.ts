@@ -170,8 +170,9 @@ function publishOnOneLine(
  * The arguments of a call that only one side makes, as `name=value` on one line. A script with several lines follows
  * below.
  *
- * If the task `isEdited`, all arguments that it has written are shown. Otherwise only those that tell the items of
- * its loop apart; `fellow` is the call of another item, on the other side.
+ * `key` names the side that makes the call. If the task `isEdited`, all arguments that it has written are shown.
+ * Otherwise only the arguments that tell the items of its loop apart are shown. If a loop gains the user `bob`, that
+ * gives `name=bob`, but not `state=present`. `fellow` is the call for another item, on the other side.
  */
 export function publishCall(
   call: Call,
@@ -209,6 +210,7 @@ export function publishCall(
       ?.map((check) => publishCondition(check.written, key, hiding));
     if (checks) return shorten(`${name}=[${checks.join(', ')}]`, 400);
     const hidingOfArgument = forArgument(hiding, name, value);
+    // A command is a script if it has several lines. `true` makes `splitLines` read it as shell code.
     const mayBeScript = isFreeForm && value.kind === 'leaf' && !secretLeavesOf(call).has(value);
     if (mayBeScript && splitLines(value.segments, true).length > 1) {
       pushAll(scriptLines, publishOneSide(value.segments, key, hidingOfArgument));
@@ -216,7 +218,8 @@ export function publishCall(
     }
     const text = publishOnOneLine(call, value, key, hidingOfArgument);
     const code = textOf(written.get(name));
-    // A list or map with hidden values is shown as the code that gives it.
+    // If one template gives a whole list or map, and `text` has code in place of some of its values, the template is
+    // shown instead.
     const shown =
       value.kind !== 'leaf' && code !== undefined && text.includes('{{')
         ? showCode(code, true)

@@ -163,8 +163,9 @@ function needsEarlier(calls: ComparedCalls, { earlier, imported }: StopsAroundIm
     onSameHosts.some(
       ({ step: { task } }) => task && /(?:_facts|getent)$/.test(callOf(task).module),
     );
-  // The imported playbook must not read these names in any way. A name that it registers itself is harmless, and
-  // `anyVariable` stands for a computed name. `ofOthers` below tests the names that it reads through `hostvars`.
+  // `findReader` gives the first imported task that reads a name which passes one of two tests. `anywhere` applies to
+  // every read, and `ofOthers` only to a read of another host's variable through `hostvars`. A name that the imported
+  // playbook registers itself is harmless. `anyVariable` stands for a read whose name is computed.
   const anywhere = (name: string): boolean =>
     (needsFacts && isFact(name)) ||
     (setOnSameHosts.has(name) && !registered.has(name)) ||
@@ -205,6 +206,7 @@ function isTouchedLater(
 ): boolean {
   // A *catalog* gives the calls of a task on a host: the uses of its module, with the arguments evaluated.
   const catalog = compared.catalogs.new;
+  /** The tasks among `stops` that may change a path, in the plays that share a host with one of the `others`. */
   const listWriters = (stops: readonly Stop[], others: readonly Stop[]): readonly Step[] =>
     selectOnHostsOf(stops, others).flatMap(({ kind, step }) =>
       kind === 'step' && step.task && namesPath(step.task) ? step : [],
@@ -219,6 +221,7 @@ function isTouchedLater(
   if (hosts.length * (writers.length + laterWriters.length) > maxVisits) return true;
   // Equal calls have equal digests. The handlers that they notify do not matter here.
   const { digestOf } = createComparer(compared, () => '');
+  // This cheaper catalog finds the tasks with the same path. Only those may need all arguments from `catalog`.
   const catalogOfPaths = openCatalog(catalog.plays, onlyPaths);
   return hosts.some((host) => {
     const listCalls = ({ callsOf }: Catalog, step: Step): readonly Call[] =>

@@ -59,8 +59,8 @@ export function readOutputs(text: string): TemplateOutputs {
 }
 
 /**
- * The ranges of Jinja's tags. A tag that is never closed, such as a `{{` in a comment of YAML, ends at `Infinity`.
- * After it, only the tags that open and close on one line are found.
+ * The ranges of Jinja's tags. `openTemplates` gives the end `Infinity` for a tag that is never closed, such as a `{{`
+ * in a comment of YAML. From there on, a regular expression finds just the tags that open and close on one line.
  */
 export function listTags(text: string): readonly OffsetRange[] {
   return openTemplates(text).flatMap(({ start, end }) =>
@@ -77,6 +77,7 @@ const binding = /^\s*(?:for[\s(]+(?:\w+\s*,\s*)?(\w+)[\s)]+in\b|(?:set|with)\s+(
 
 /** Adds the name that a statement binds, if any, to the locals. */
 function bind(statement: string, locals: Locals): Locals {
+  // `name` is the variable of the `set` or `with`, or else that of the `for`. The bound expression follows the `head`.
   const [head, loopVariable, name = loopVariable] = binding.exec(statement) ?? [];
   if (head === undefined || name === undefined) return locals;
   const sources = listResultVariables(statement.slice(head.length), locals).slice(0, maxFollowed);
@@ -118,7 +119,7 @@ function listResultVariables(code: string, locals: Locals): readonly ValueKeys[]
     // in `db['pass']` or `lookup('vars', 'name')`, so it is judged by the level outside its brackets.
     const decidingLevel = kind === 'string' ? (openLevels.at(-2) ?? outermost) : level;
     if (keys === undefined || !mayBecomeResult(decidingLevel)) continue;
-    // A later token of the same path, as in `db.pass`, has more keys and replaces it.
+    // In `db.pass`, the token `db` has added ['db']. The token `pass` removes that path, to add ['db', 'pass'] below.
     if (kind !== 'variable' && paths.at(-1)?.[0] === keys[0]) paths.pop();
     // A variable that is only compared or tested is not written.
     if (!/^(?:[=!]=|is|in)$/.test(tokens[index + 1]?.text ?? '')) paths.push(keys);

@@ -96,7 +96,11 @@ export function findMisspelled(
 
 /**
  * Returns a function that says how well a missing role explains that nothing reads `name`. `mayRun` is true if such a
- * role may get the variable.
+ * role may get the variable. If the role `ntp` is missing, the excuses and their effects are:
+ *
+ *     full    ntp_servers    no finding
+ *     good    time_servers   a hint in the inventory, and no finding in a play or role
+ *     weak    ntp_sevrers    a hint, except among the variables of a role, where the excuse does not count
  */
 function excuseFinder(
   files: LintedFiles,
@@ -179,6 +183,7 @@ function wordTester(project: Project): (name: string, twin: string) => boolean {
   });
   const isKnown = (word: string, twin: string): boolean =>
     twin.split('_').some((twinWord) => stemOf(twinWord) === stemOf(word)) ||
+    // The name in question counts too, so another name has the word only if the count is above 1.
     (counts().get(word) ?? 0) > 1;
   return (name, twin) => name.split('_').every((word) => isKnown(word, twin));
 }

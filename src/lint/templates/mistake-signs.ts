@@ -65,6 +65,7 @@ export function openMistakeSigns(
         // Another word, as in `db_main_port` for `db_main_host`, is too weak a sign if a file could not be read.
         if (entry === undefined || (candidate.difference === 'other word' && mayBeHidden(host)))
           continue;
+        // A variable that something reads is no misspelling, so the search goes on with the next candidate.
         if (!isReadByNothing({ name: candidate.name, entry })) break;
         const place = { span: spanOf(entry), message: `nothing reads \`${candidate.name}\`` };
         return { help: didYouMean(candidate.name), place };
@@ -72,8 +73,8 @@ export function openMistakeSigns(
     }
     return undefined;
   };
-  // The second sign does not count if other hosts here have the variable. Nor does it for the variable of a role that is
-  // not installed, since the other environment may just override its default.
+  // The second sign does not count if other hosts of this environment have the variable. Nor does it count for the
+  // variable of a role that is not installed, since the other environment may just override the role's default.
   return (missing, ofOtherEnvironments) =>
     findSimilar(missing) ??
     (missing.worksElsewhere || isOfMissingRole(files.project, missing.name)

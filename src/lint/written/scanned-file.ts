@@ -53,6 +53,7 @@ export function scanVarsFiles(
   used: ReadonlySet<string>,
 ): readonly LintedFile[] {
   const paths = allVarsFiles(folders).filter((path) => used.has(path) || !isNotForAnsible(path));
+  // Several paths may be links to one file. That file is scanned once, under its real path if that is among them.
   return [...groupedBy(paths, (path) => files.system.realPath(path))].flatMap(([target, links]) => {
     const read = files.read(links.includes(target) ? target : links[0]);
     return (read.ok ? scanVarsFile(files, read.value) : undefined) ?? [];

@@ -108,7 +108,10 @@ function checkNames({ entries }: MapNode): readonly Refusal[] {
     }));
 }
 
-/** The oldest version notices a wrong name only when the task has run. The newest takes a map from names to expressions. */
+/**
+ * Checks the value of `register`. A wrong name is refused from ansible-core 2.16 on, since earlier versions notice it
+ * only when the task has run. A map from names to expressions is refused up to 2.18.
+ */
 function checkRegister(entry: Entry): readonly Refusal[] {
   const { value } = entry;
   const notName = mustBe(entry, 'the name of a variable');

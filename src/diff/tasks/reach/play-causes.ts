@@ -56,7 +56,8 @@ export function createPlayCauses(origins: Origins, rows: readonly Row[]): PlayCa
   return {
     ofVariable(step, name) {
       const cause = origins.add({ kind: 'variable', name, isOfPlay: step.kind !== 'task' });
-      // `widen` adds the bit with which the cause counts for all hosts, so that the mask has both of its bits.
+      // A cause has two bits: one for the hosts that it concerns, and one with which it counts for all hosts. `add`
+      // gives only the first, and `widen` adds the second, so that the `owner` sees the cause in both forms.
       const showTo = (seen: Map<Step, Causes>, owner: Step): unknown =>
         seen.set(owner, (seen.get(owner) ?? noCauses) | origins.widen(cause));
       showTo(forTasks, isPrivateRole(step) ? onNewSide(step) : startOfPlay(step));
@@ -65,6 +66,7 @@ export function createPlayCauses(origins: Origins, rows: readonly Row[]): PlayCa
     },
     seenAt(step, causes) {
       const bound = causes & origins.ofPlays();
+      // `bound & ~visible` are the causes of other plays and roles, which are removed from `causes`.
       return bound === noCauses ? causes : causes & ~(bound & ~findVisibleCauses(step));
     },
     passedBy(step, causes) {
