@@ -83,7 +83,8 @@ export function createAnalysis(
       const openTypedPart = (): Promise<Outcome<OpenInventory>> =>
         loadTyped ? Promise.resolve(loadTyped(files, typedPath)) : analysis.openTyped(typedPath);
       if (sources.every((source) => source === typedPath)) return openTypedPart();
-      // The environment mixes a typed inventory with ordinary sources.
+      // The environment mixes a typed inventory with ordinary sources. The key only says whether `loadTyped` is given,
+      // since the editor alone passes it, and always the same function.
       return files.keep(
         loadMixed,
         JSON.stringify([typedPath, request, loadTyped === undefined]),
@@ -96,10 +97,13 @@ export function createAnalysis(
       ),
     openTyped: (path) =>
       files.keep(openTyped, path, async () => {
+        // For a revision of Git, a state file comes from the commit, or from the disk if the commit lacks it.
         const states = files.revision?.withUntracked ?? machine;
+        // `isProtected` says which files git-crypt protects, so that their variables are secrets.
         const { isProtected } = files.store();
         const store = { ...createFileStore(files.system, files.texts.parseTyped), isProtected };
         const options = { store, states };
+        // `loadApplied` loads the inventory with the values that other inventories have exported in their states.
         const { value, diagnostics } = await loadApplied(files.system, path, machine, options);
         return { value: openTyped(files, value), diagnostics };
       }),

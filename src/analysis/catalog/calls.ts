@@ -70,6 +70,7 @@ export function listCalls(
     ];
   const taskDoubts = findTaskDoubts(step, host);
   // Without a list of doubts, the task is certainly skipped: by a false `when`, or for a reason such as its tags.
+  // The `true` tells `skipFor` that the condition is false for all items.
   if (taskDoubts === undefined) {
     const reason = findSkip(step, host);
     return 'condition' in reason
@@ -101,6 +102,8 @@ export function listCalls(
   };
   return [
     ...runLoop(job, loop, (pass) => withinLimits(() => runPass(job, loop, pass))),
+    // One more entry says so if the loop has more items than we follow. For a task that steers, the interpreter's
+    // lower limit counts, so `listLongLoop` gets no passes and asks the interpreter.
     ...listLongLoop(step, host, steers(step) ? undefined : passes),
   ];
 }
@@ -147,10 +150,11 @@ function failLoop(job: Job, doubts: readonly Doubt[], fault: Fault): Entry | und
   const scope = job.openScope(
     withItem(job, { kind: 'undefined', message: 'the loop has no item' }),
   );
-  const open = decideDoubts(job, scope, doubts);
-  // A single doubt, instead of a list, is one that does not hold.
-  if ('written' in open) return open.when && skipFor(job, scope, open.when.node, true)[0];
-  const conditions = findFailingCondition(job, scope, open) ? [] : open;
+  // `decideDoubts` gives the list of the conditions that stay open, or else the one doubt that does not hold.
+  const decided = decideDoubts(job, scope, doubts);
+  if ('written' in decided) return decided.when && skipFor(job, scope, decided.when.node, true)[0];
+  // If the first open condition fails too, no condition can excuse the failure of the loop.
+  const conditions = findFailingCondition(job, scope, decided) ? [] : decided;
   return madeUpCall(job.named, {
     isIdle: true,
     conditions,

@@ -27,7 +27,10 @@ import { listUnrendered } from './unknown.js';
 
 type AssignedService = ResolvedHost['services'][number];
 
-/** Renders the configs of services. Components are no tasks, so all stand at its made-up `step` (a place in a run). */
+/**
+ * Gives `write`, which renders the config of a service, and `step`, a made-up place in a run. Components are no tasks,
+ * so all their calls stand at that one step.
+ */
 export const writerOf = oncePerObject(({ plays, interpreter, access, engineOf }: Catalog) =>
   openConfigWriter(plays.inventory, interpreter, access, engineOf),
 );
@@ -49,7 +52,7 @@ export function listAssignedServices(
 export function listServicePlays(catalog: Catalog, host: string): readonly PlayEntries[] {
   const { flags } = catalog.interpreter;
   if (flags?.limit?.hosts.has(host) === false) return [];
-  // Components have no tags. This says whether `--tags` or `--skip-tags` skips what has no tags, and which of them.
+  // Components have no tags. `findRefusal` gives the flag, `--tags` or `--skip-tags`, that skips untagged tasks.
   const skippingFlag = flags && findRefusal(flags, []);
   const runs = listRuns(catalog, host).filter(({ play }) => play.service);
   const dependenciesRun = new Set<string>();
@@ -65,7 +68,7 @@ export function listServicePlays(catalog: Catalog, host: string): readonly PlayE
         ? [{ ...call, kind: 'skipped', reason: { kind: skippingFlag } }]
         : [call, ...listUnrendered(call)],
     );
-    // Tasks and components come first, then handlers, and then `post_tasks`.
+    // Tasks and components come first (0), then handlers (1), and then `post_tasks` (2).
     const rank = ({ step }: Entry): number => {
       if (step?.isHandler === true) return 1;
       // The chain starts with the play, so this is the outermost task or role around the step.
@@ -109,13 +112,20 @@ export function listComponents(
   const isPresent = state === 'present';
   const toCall = (
     module: string,
-    span: Name & Pick<Process, 'special'>,
+    component: Name & Pick<Process, 'special'>,
     fields: Fields,
     more: Partial<Call> = {},
   ): Call =>
     madeUpCall(
-      { step, span, role: service.name, name: textArgument(span.name), module, tags: [] },
-      { args: toArguments(fields, span.special), ...more },
+      {
+        step,
+        span: component,
+        role: service.name,
+        name: textArgument(component.name),
+        module,
+        tags: [],
+      },
+      { args: toArguments(fields, component.special), ...more },
     );
   const configs = placeConfigs(service.name, service.components).map((placed) => {
     const { config, path, source, notifies } = placed;

@@ -65,16 +65,20 @@ const keyOfTasks = /^(?:block|rescue|always|(?:pre_|post_)?tasks|handlers|roles)
 
 /**
  * The YAML of a step and of the plays, roles and blocks around it (`scope.keywords`), without the tasks inside these.
+ * The start of a file has no YAML of its own: its `node` is the task or entry that names the file.
  */
-function listWritten({ kind, node, scope }: Step, except: readonly Node[] = []): readonly Node[] {
+function listYamlAround(
+  { kind, node, scope }: Step,
+  except: readonly Node[] = [],
+): readonly Node[] {
   return [...new Set(kind === 'file' ? scope.keywords : [...scope.keywords, node])]
     .filter((written) => !except.includes(written))
     .map(withoutTasks);
 }
 
-/** The part of `listWritten` that a step does not inherit from its parent. */
+/** The part of `listYamlAround` that a step does not inherit from its parent. */
 export function listOwnWritten(step: Step): readonly Node[] {
-  return listWritten(step, step.parent?.scope.keywords);
+  return listYamlAround(step, step.parent?.scope.keywords);
 }
 
 /**
@@ -133,7 +137,7 @@ const keywordReader = oncePerObject((project: Project) =>
         return [...words, anyVariable];
       // With a key such as `run_once` or `ansible.builtin.pause`, only the first host of the play runs the task.
       if (/(?:^|\.)(?:run_once|pause|add_host)$/.test(key)) return [...words, playHosts];
-      // `with_fileglob` reads what the lookup `fileglob` does.
+      // `with_fileglob` reads what the lookup `fileglob` does. `false` says that its terms may name any file.
       return key.startsWith('with_')
         ? [...words, ...wordsOfLookup(key.slice('with_'.length), false)]
         : words;
@@ -157,7 +161,7 @@ export function wordOfRole({ use }: Step): string {
  */
 export const listReads = oncePerObject((step: Step): readonly Words[] => {
   const { kind, task, run, node, path = '' } = step;
-  const lists = listWrittenWords(step);
+  const lists = listWordsOfYaml(step);
   if (isRepeated(step)) lists.push([wordOfRole(step)]);
   if (kind === 'play') {
     const { ofValue } = wordsIn(run.project);
@@ -167,6 +171,7 @@ export const listReads = oncePerObject((step: Step): readonly Words[] => {
   if (kind === 'file' && checkTasks(step).length > 0) lists.push([...unreadCode, wordOfPath(path)]);
   // Includes, `set_fact` and `include_vars` only steer the run, and have no source to render or copy.
   if (task && !steers(step)) lists.push(listSourceWords(step, task));
+  // `trimmed` copies the array without its spare capacity, since the result is kept for every step.
   return trimmed(lists);
 });
 
@@ -294,12 +299,12 @@ const guardOfKey =
  * What the text of a step and of the keywords around it reads. If a `set_fact` loops over a map, the words of the loop
  * take the place of its `guardOfKey`, which would otherwise count as reading any variable.
  */
-function listWrittenWords(step: Step): Words[] {
+function listWordsOfYaml(step: Step): Words[] {
   const read = keywordReader(step.run.project);
   const ofLoop = listLoopWords(step);
-  if (ofLoop === undefined) return listWritten(step).map(read);
+  if (ofLoop === undefined) return listYamlAround(step).map(read);
   const isGuard = ({ key, value }: Entry): boolean =>
     key === 'when' && guardOfKey.test(textOf(value)?.replaceAll(/\s/g, '') ?? '');
   const withoutGuard = (node: Node): Node => filterEntries(node, (entry) => !isGuard(entry));
-  return [ofLoop, ...listWritten(step).map(withoutGuard).map(read)];
+  return [ofLoop, ...listYamlAround(step).map(withoutGuard).map(read)];
 }

@@ -121,7 +121,8 @@ function findIncludes(flags: RunFlags, steps: readonly Step[], host: string): re
   const isAskedFor = (step: Step): boolean =>
     isSelected(step) === 'yes' && listTags(step).some((tag) => flags.tags.includes(tag));
   const tasks = steps.filter(({ task }) => task?.action.startsWith('import_') === false);
-  // Groups the tasks by the innermost `include_tasks` or `include_role` around them.
+  // Groups the tasks by the innermost `include_tasks` or `include_role` around them, and drops those without one.
+  // `listChain` gives the steps that lead to a task, outermost first, and last the task itself.
   return [...groupedBy(tasks, (step) => listChain(step).slice(0, -1).findLast(isDynamic))].flatMap(
     ([include, inner]): Trap | [] => {
       if (!mayReach(include, host)) return [];
@@ -172,7 +173,7 @@ function findSkippedSetters(
   steps: readonly Step[],
   entries: readonly Entry[],
 ): readonly Trap[] {
-  const registers = groupedBy(
+  const registeringByName = groupedBy(
     steps.flatMap((step) => listRegistered(step.node).map(({ name }) => ({ name, step }))),
     ({ name }) => name,
   );
@@ -180,11 +181,12 @@ function findSkippedSetters(
   return entries.flatMap((reader) => {
     if (reader.kind === 'unknown') return [];
     return [...new Set(listNamesRead(reader))].flatMap((name): Trap | [] => {
-      const registering = (registers.get(name) ?? []).map(({ step }) => step);
+      const registering = (registeringByName.get(name) ?? []).map(({ step }) => step);
       const setter = findLastSetter(reader.step, name, registering);
       // The tags may leave out the setter itself, or an include around it.
-      const skipped = setter && listChain(setter).find((step) => isSelected(step) === 'no');
-      if (name === '' || setter === undefined || skipped === undefined) return [];
+      const skippedStep = setter && listChain(setter).find((step) => isSelected(step) === 'no');
+      // An input that is no variable may have an empty name.
+      if (name === '' || setter === undefined || skippedStep === undefined) return [];
       // A later reader of the same variable is not named.
       if (!addIfNew(reported, name)) return [];
       const how = registering.includes(setter) ? 'registers' : 'sets';
@@ -193,7 +195,7 @@ function findSkippedSetters(
         reader,
         name,
         how,
-        flag: findRefusal(flags, listTags(skipped)) ?? '--tags',
+        flag: findRefusal(flags, listTags(skippedStep)) ?? '--tags',
         span: setter.node,
       };
     });

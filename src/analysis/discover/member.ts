@@ -89,6 +89,8 @@ export function ordinaryMember(
 /** The environment of a member without its other typed inventories, which are members themselves. */
 export function narrowEnvironment({ environment, path }: Member): Environment {
   if (path === undefined) return environment;
+  // A source is dropped if it is another typed inventory, or a folder that has one. If that leaves no source, as when
+  // one folder has them all, the member's own file is the source.
   const otherTyped = environment.typed.filter((other) => other !== path);
   const sources = environment.sources.filter(
     (source) => !otherTyped.some((other) => isWithin(source, other)),

@@ -33,16 +33,23 @@ const ownerLengths: ReadonlyMap<string, number> = new Map([
   ['hostvars', 2],
 ]);
 
-/** `keys` lead from the result of the expression to the part that is wanted. `null` stands for any key or index. */
+/**
+ * `keys` lead from the result of the expression to the part that is wanted. `null` stands for any key or index. The
+ * keys grow on the way inwards: `services.api.group` with `[]` asks for `services.api` with `['group']`, and then for
+ * `services` with `['api', 'group']`.
+ */
 export function listNameSources(expression: JinjaNode, keys: ValueKeys): readonly NameSource[] {
+  // The branches are the `A` and `B` of `A if … else B`, `A or B` and `[A, B]`, or else the expression itself.
   return listBranches(expression).flatMap((node): readonly NameSource[] => {
     const inKey = (object: JinjaNode, key: string | undefined): readonly NameSource[] =>
       listNameSources(object, [key ?? null, ...keys]);
     const pattern = patternOfNode(node);
     const text = stringOf(node);
-    // `pattern` has the fixed text of the node. A string without templates has one part, and has no named keys.
+    // `pattern` has the fixed texts around the computed parts: `['db_', '']` for `'db_' ~ site`, and `['web']` for the
+    // plain string `'web'`. A plain string has no part such as `.group`, so it gives nothing for a named key.
     if (text !== undefined && pattern.length === 1)
       return keys.some((key) => key !== null) ? [] : [{ kind: 'string', node, text }];
+    // A number, a boolean or `none` is no name.
     if (node.type === 'constant' && text === undefined) return [];
     if (pattern.join('') !== '' || node.type === 'concat') return [{ kind: 'computed', pattern }];
     if (node.type === 'name') {
@@ -86,6 +93,7 @@ function listInCall(
   if (callee.type !== 'attribute') return [unknown];
   const { name, object } = callee;
   const [key, ...fallback] = args.positional;
+  // `map.get('a', fallback)` takes the key `a`. `map.values()` has no argument, and so takes any key.
   if (name === 'get' || name === 'values')
     return [
       ...listNameSources(object, [stringOf(key) ?? null, ...keys]),

@@ -41,8 +41,8 @@ const maxTemplates = 10_000;
 const maxDepth = 12;
 
 /**
- * Whether a value is the entry of a host in `hostvars`, which `hostsOfEntries` maps to that host, or `hostvars` itself,
- * which lists its entries with `listKnownValues`.
+ * Whether a value is an entry such as `hostvars.db1`, or `hostvars` itself. An entry is recognised by `hostsOfEntries`,
+ * which maps each entry to its host. `hostvars` is recognised by its method `listKnownValues`, which gives all entries.
  */
 export function isWholeEntry(value: Value): boolean {
   return (

@@ -199,7 +199,7 @@ function takeKey(
   return undefined;
 }
 
-/** What each filter makes of a list of entries. `byAttribute` says that it reads them, through an attribute or else as a whole. */
+/** What each filter makes of a list of entries. With `byAttribute`, the filter also reads the entries. */
 const listFilters = new Map<string, { readonly gives?: Part; readonly byAttribute?: true }>([
   ['list', { gives: 'entries' }],
   ['reverse', { gives: 'entries' }],
@@ -216,7 +216,13 @@ const listFilters = new Map<string, { readonly gives?: Part; readonly byAttribut
   ['sum', { byAttribute: true }],
 ]);
 
+/**
+ * Notes the reads of a filter, and returns the part that it gives. In the example of the header, `map('extract',
+ * hostvars)` gives `entries`. `selectattr` gets these, reads their `zone`, and gives `entries` again.
+ */
 function followFilter(search: HostvarsSearch, node: Filter): Part | undefined {
+  // An extraction is `extract(hostvars)`, or with `isMapped` its form with `map`. Its `container` is the name
+  // `hostvars`, which is not read as a whole there.
   const extraction = findExtraction(node);
   if (extraction !== undefined) {
     search.seesOtherHosts = true;
@@ -226,12 +232,14 @@ function followFilter(search: HostvarsSearch, node: Filter): Part | undefined {
     );
     return extraction.isMapped ? 'entries' : entryOf(search, node.value);
   }
+  // The parts after the first are the arguments of the filter.
   readWhole(search, partsOf(node).slice(1));
   const part = follow(search, node.value);
   if (part === undefined || isDefaultFilter(node.name)) return part;
   const filter = part === 'entries' ? listFilters.get(shortPluginName(node.name)) : undefined;
+  // Any filter that the table lacks, or that gets no list of entries, may read all of its input.
   if (filter === undefined) noteRead(search, part);
-  // `sort(attribute='db.port,zone')` reads `db` and `zone`.
+  // `sort(attribute='db.port,zone')` reads `db` and `zone`. Without a written attribute, any variable may be read.
   else if (filter.byAttribute) {
     const attribute = findAttribute(node);
     for (const path of stringOf(attribute)?.split(',') ?? [undefined])

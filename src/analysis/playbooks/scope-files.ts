@@ -34,13 +34,14 @@ export function listTasks(
   test?: TextTest,
 ): readonly PlacedTask[] {
   const { play, use } = scope;
-  const isInPlay = use === undefined && passes(play.node.source, test);
+  const includesTasksOfPlay = use === undefined && passes(play.node.source, test);
   const paths = listTaskFiles(project, scope).filter((path) => project.files.readIf(path, test));
   const inFiles = paths.flatMap((path) => {
+    // The folders of a role may also hold templates, notes and scripts, which are not parsed.
     const { root } = /\.(?:j2|md|py|sh|txt)$/.test(path) ? {} : project.files.parseIf(path);
     return root === undefined ? [] : readTasks(root);
   });
-  return [...(isInPlay ? tasksOfPlay(play) : []), ...inFiles].map((task) => ({
+  return [...(includesTasksOfPlay ? tasksOfPlay(play) : []), ...inFiles].map((task) => ({
     ...task,
     place: { project, folder: play.folder, role: use?.role, file: task.node.source.path },
   }));

@@ -57,7 +57,8 @@ export interface Rendered {
  */
 export function differsOn(core: OldCore, rendered: Rendered, { lookups }: Frame): boolean {
   const { template, value } = rendered;
-  // `lookups` are the variables that the template has read. Each may be undefined, and so may any key of a map.
+  // `lookups` are the variables that the template has read. It may have met something undefined if a variable had no
+  // value and is no global of Jinja, or if a variable was a map, which may lack a key.
   const mayReadUndefined = lookups.some((read) =>
     read.value === undefined ? !globalNames.has(read.name) : isKind(read.value, 'dict'),
   );
@@ -68,11 +69,15 @@ export function differsOn(core: OldCore, rendered: Rendered, { lookups }: Frame)
   // Up to 2.18, `bool` returns null as it is.
   if (lookups.some((read) => read.value === null) && /\|\s*bool\b/.test(template.text)) return true;
   if (typeof value === 'string' && printsDifferently(template, value)) return true;
-  // The rest is about the type of the result. `keepsNull` is false if `null_representation` is set. `isNative` is the
-  // setting `jinja2_native`, with which a number stays a number.
+
+  // The rest is about the type of the result, which an old core prints as text and may then read back.
+  // Null stays null only in a plain `{{ name }}`, and only if `null_representation` is not set (`keepsNull`).
   if (value === null) return !core.keepsNull || !copiesWrittenValue(rendered);
+  // A number stays a number in a plain `{{ name }}`, and with the setting `jinja2_native` (`isNative`).
   if (isNumberOrNull(value)) return !core.isNative && !copiesWrittenValue(rendered);
+  // A text such as `[1, 2]` becomes a list.
   if (typeof value === 'string') return isLiteral(value, core) && !endsAsText(template, core);
+  // Booleans, lists, maps and `omit` count as the same on all cores. Any other object may differ.
   return typeof value === 'object' && !/^(?:list|dict|omit)$/.test(value.kind);
 }
 

@@ -1,4 +1,12 @@
-/** The variables that only a running play has: facts, and those that Ansible sets itself. `fact-keys.ts` has the keys of `ansible_facts`. */
+/**
+ * The variables that only a running play has: facts, and those that Ansible sets itself. `fact-keys.ts` has the keys of
+ * `ansible_facts`. There are four tests for the name of a fact, each narrower than the one before:
+ *
+ *     looksLikeFact     has the prefix of a fact, as even the setting `ansible_user` has
+ *     isFact            is no known setting or variable of a play: `ansible_local`
+ *     isInjectedFact    is a variable only with `inject_facts_as_vars`: `ansible_memtotal_mb`
+ *     isCommonFact      is sometimes set by inventories too: `ansible_hostname`
+ */
 import { connectionPlugins, findAliases } from '../../inventory/model/connection.js';
 import type { HostVariables, Obstacle } from './template-inventory.js';
 
@@ -25,7 +33,7 @@ const commonFact =
   /^ansible_(?:architecture|default_ipv[46]|distribution\w*|domain|fqdn|hostname|nodename|os_family|pkg_mgr|service_mgr|system)$/;
 
 /**
- * Why a name that the inventory does not set may still have a value in a play. Undefined if it has none.
+ * Why a name that the inventory does not set may still have a value in a play. Undefined if the name stays unset.
  *
  * `taskVariables` is undefined for a read through `hostvars`. Only in a task does Ansible copy a connection setting to
  * its aliases, such as `ansible_user` to `ansible_ssh_user`.
@@ -34,12 +42,12 @@ export function findRunTimeObstacle(
   name: string,
   taskVariables: HostVariables | undefined,
 ): Obstacle | undefined {
-  const isCopied = taskVariables !== undefined && hasAlias(name, taskVariables);
-  if (!isCopied && optionalSetting.test(name)) return undefined;
-  // Only a task gets defaults for these.
+  const isCopiedFromAlias = taskVariables !== undefined && hasAlias(name, taskVariables);
+  if (!isCopiedFromAlias && optionalSetting.test(name)) return undefined;
+  // A task gets defaults for `ansible_host` and `ansible_connection`, but `hostvars` does not.
   if (taskVariables === undefined && /^ansible_(?:(?:ssh_)?host|connection)$/.test(name))
     return undefined;
-  if (isCopied || setByPlay.test(name))
+  if (isCopiedFromAlias || setByPlay.test(name))
     return {
       kind: 'run-time',
       message: `\`${name}\` is only set while a play runs`,

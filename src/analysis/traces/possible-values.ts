@@ -49,7 +49,7 @@ export function layersAt({ inventory }: Plays, step: Step, host: ResolvedHost): 
   return step.isLoading ? layers.filter(({ kind }) => kindsWhileLoading.test(kind)) : layers;
 }
 
-/** `host` is the host as the step sees it. */
+/** Like `findUncertaintyIn`, for a caller that has no layers yet. `host` is the host as the step sees it. */
 export function findUncertainty(
   plays: Plays,
   step: Step,
@@ -95,19 +95,21 @@ export function findUncertaintyIn(
     .toReversed()
     .flatMap((layer) => toPossibleValue(layer, name))
     .filter(({ value }) => differs(value));
+
+  // If a task has set the winner, any unread file of the play may have decided its value, and not only a higher one.
+  const isSetByTask = winner?.kind === 'set_fact' || winner?.kind === 'include_vars';
+  // Nothing beats `-e`, and no task has run while Ansible loads the play.
+  const gapsOfRun = winner?.kind === 'extra_vars' || step.isLoading ? [] : listGaps(step.run, host);
+
   // Whether a task may see another value than the certain one.
   const seesOtherValue = (task: Step): boolean => {
     const value = readValue(task, host, plays.nameInAnsible(name));
     return value.kind !== 'known' || (value.node !== certainValue && differs(value.node));
   };
-  // If a task has set the winner, any unread file of the play may have decided its value, and not only a higher one.
-  const isSetByTask = winner?.kind === 'set_fact' || winner?.kind === 'include_vars';
-  // Nothing beats `-e`, and no task has run while Ansible loads the play.
-  const gapsOfRun = winner?.kind === 'extra_vars' || step.isLoading ? [] : listGaps(step.run, host);
   const isStartOfPlay = step.kind === 'play' && !step.isLoading;
-  // The start of a play stands for its tasks outside roles (`listWorkOutside`). If it has such tasks, the values count
-  // only if one of them, or the end of the play, may see another value than the certain one (`listOutside` has both).
-  // None does if a `set_fact` changes the value, and the next one certainly changes it back.
+  // The start of a play stands for its tasks outside roles, which `listWorkOutside` gives. `listOutside` also has the
+  // end of the play. The possible values are dropped if all these steps see the certain value, as when a `set_fact`
+  // changes the variable and the next task certainly changes it back.
   const noTaskSeesValues =
     isStartOfPlay &&
     values.length > 0 &&

@@ -71,8 +71,9 @@ export function listDifferences(
     tag ? [tagGroup(tag.name, ansible)] : [],
   );
   const { mergesMaps } = inventory.readSettings(undefined);
-  // A *layer* is one map of variables, and `foldValue` merges the layers into the value of one variable. The entries
-  // are reversed so that, of several with one name, the difference for that of the last layer comes first.
+  // A *layer* is one map of variables, and `foldValue` merges the layers into the value of one variable. Several layers
+  // may set a variable, and the caller keeps its first difference. So the entries are reversed, to put the entry of the
+  // highest layer first.
   return layersOfListed
     .flatMap(({ vars }) => vars.entries)
     .reverse()

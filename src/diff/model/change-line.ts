@@ -65,7 +65,9 @@ export function contrast(old: string, current: string): readonly [string, string
 
 /**
  * Keeps the text around the first difference of two strings, and calls itself for up to `maxPlaces` differences in
- * all.
+ * all. Take two long strings that differ in `port=80` and, behind a gap, in `tls=no`. This call keeps `leadLength`
+ * characters before the `80`, and all from there to `trailLength` characters into the gap. The next call gets the rest,
+ * and starts its result with `…` and the `leadLength` characters before the `no`.
  */
 function cutAround(texts: readonly [string, string], maxPlaces: number): readonly [string, string] {
   const [old, current] = texts;
@@ -78,6 +80,7 @@ function cutAround(texts: readonly [string, string], maxPlaces: number): readonl
   if (gap === undefined) return [cut(old), cut(current)];
   // Both texts are split inside the gap. The part before it is cut here, and the part after it by the next call.
   const rest = cutAround([old.slice(gap[0]), current.slice(gap[1])], maxPlaces - 1);
+  // The rest starts with its own `…`, so one at the end of the first part is dropped.
   const join = (side: 0 | 1): string =>
     cut(texts[side].slice(0, gap[side])).replace(/…$/, '') + rest[side];
   return [join(0), join(1)];
@@ -94,7 +97,8 @@ function findGap(
 ): readonly [number, number] | undefined {
   const searched = current.slice(start, start + maxSearched);
   const last = Math.min(old.length, start + maxSearched) - gapLength;
-  // Maps each text of `gapLength` characters in the new string to the place where it first starts.
+  // Maps each text of `gapLength` characters in the new string to the place where it first starts. The loop runs
+  // backwards, so that an earlier place replaces a later one.
   const starts = new Map<string, number>();
   for (let index = searched.length - gapLength; index >= 0; index--)
     starts.set(searched.slice(index, index + gapLength), start + index);

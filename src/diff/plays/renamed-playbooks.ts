@@ -32,6 +32,7 @@ export function findRenamedPlaybooks(
   inGit: readonly string[],
 ): readonly ChangedFile[] {
   const changed = listChanged(sides, inGit).filter((file) => /\.ya?ml$/.test(file.new));
+  // The removed paths on the old side, and the added paths on the new side.
   const pathsOfOneSide = mapBoth(sides, (_side, key) => {
     const other = otherOf(key);
     return changed.flatMap((file) => (existsOn(sides[other], file[other]) ? [] : file[key]));
@@ -84,6 +85,7 @@ function listPossiblePairs(playbooks: Both<readonly Playbook[]>): readonly Both<
 /** The share of the larger playbook that the common lines fill, from 0 to 1. */
 function measureSimilarity({ old, new: current }: Both<Playbook>): number {
   const larger = Math.max(old.text.length, current.text.length);
+  // This only saves time: the common lines cannot be longer than the new text.
   if (current.text.length < larger * minSimilarity) return 0;
   let common = 0;
   for (const [line, copies] of old.lines)

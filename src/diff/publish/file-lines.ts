@@ -53,6 +53,7 @@ function split(all: readonly Segment[], isCommand: boolean): readonly FileLine[]
     for (const [index, text] of segment.text.split('\n').entries()) {
       if (index > 0) lines.push([]);
       const secrets = cutRanges(ranges, { start: offset, end: offset + text.length });
+      // The empty part beside a line break is no piece. A wholly empty segment is one, so that its line still has it.
       if (text !== '' || segment.text === '') lines.at(-1)?.push({ text, segment, secrets });
       offset += text.length + 1;
     }
@@ -99,6 +100,7 @@ export function compareLines(
     { added: true, removed: false, count: lines.new.length },
   ];
   const changed: ChangedLine[] = [];
+  // The index of the next line on each side.
   const next = { old: 0, new: 0 };
   let hunk = 0;
   for (const { added, removed, count } of parts) {

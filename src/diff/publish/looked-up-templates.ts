@@ -116,17 +116,17 @@ function openBlock(
   const [, blockName, filters = ''] = blockOutput.exec(segment.written) ?? [];
   if (blockName === undefined || !holdsRendering(segment.inputs)) return undefined;
   if (segment.kind === 'value' && !readsText(segment.inputs)) return undefined;
-  // `inputs` may have nested lists, which have no `kind`, and which are skipped. A block in such a list belongs to a
-  // name that was set again, perhaps to an encoded text.
+  // Only the direct inputs are searched, and not the nested lists, which have no `kind`. A block is in a nested list if
+  // its name was set again, as by `{% set body = body | b64encode %}`, and its lines are then not what is printed.
   const block = segment.inputs
     .filter((input) => 'kind' in input)
     .find(({ kind, name }) => kind === 'rendered' && name.split(' ')[0] === blockName);
   if (!block?.rendering || findLabelled(wholeText).has(segment)) return undefined;
   if (isSecret({ kind: 'string', name: blockName, text: '' }) || classifyName(blockName))
     return undefined;
-  // The text before the block must not look like a part of its first line, which a filter may treat otherwise.
-  const start = filters === '' ? [] : [{ kind: 'text', text: '\n' } as const];
-  return { segments: [...start, ...block.rendering.segments], filters, isBlock: true };
+  // A filter may change the first line of the block, so that line is not joined to the text before the block.
+  const lineBreak = filters === '' ? [] : [{ kind: 'text', text: '\n' } as const];
+  return { segments: [...lineBreak, ...block.rendering.segments], filters, isBlock: true };
 }
 
 /**

@@ -33,6 +33,9 @@ interface Wanted {
  * 1. Each wanted word gets a mark, which that search calls a *cause*.
  * 2. `spread` passes the mark on to every variable whose template reads a marked word.
  * 3. A task counts if it reads a marked word.
+ *
+ * If `ofOthers` accepts `port`, and the inventory has `url: "x:{{ port }}"`, both `port` and `url` get a mark. A task
+ * that reads `hostvars.db1.url` then counts, while a task that reads its own `url` does not.
  */
 export function findReader(
   { edits, compared }: ComparedCalls,

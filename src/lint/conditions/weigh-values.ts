@@ -52,11 +52,12 @@ export function weighValues(
     .toSorted((a, b) => Number(isDefault(a)) - Number(isDefault(b)))
     .flatMap((value) => {
       if (!counted.has(value)) return value.possibles.map(markAsLosing);
+      // Whether the highest value of every ranking has the kind of this one. An empty ranking passes.
       const isOfHighestKind = rankings.every(
-        ([first = value]) => first.definition.kind === value.definition.kind,
+        ([highest = value]) => highest.definition.kind === value.definition.kind,
       );
-      // Otherwise some host gets a higher kind of definition, as when `group_vars` fills in a role's default of `""`.
-      // That may happen wherever the value matters, so the value is no longer certainly false.
+      // Suppose that a role has the default `""`, and `group_vars` fills it in for some hosts. These may be all hosts
+      // for which the value matters, so the default no longer counts as certainly false (`isTrue: false`).
       return value.possibles.map((possible) =>
         isOfHighestKind || possible.isTrue ? possible : { ...possible, isTrue: undefined },
       );

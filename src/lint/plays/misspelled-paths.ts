@@ -79,8 +79,8 @@ function findMeantRole(project: Project, play: Play, gap: Gap): string | undefin
   );
   if (near === undefined || isThirdParty(project, path) || mayBeSupplied(project, play, gap))
     return undefined;
-  // Git may ignore the whole folder into which roles are installed. That is no excuse if the requirements name the near
-  // role.
+  // Git may ignore the whole folder into which roles are installed, so the role may only be absent from this checkout.
+  // But if the requirements name the near role and not the missing one, the name is still taken for a slip.
   if (mayBeElsewhere(project, near) && !isInSupplyLists(project, near.name)) return undefined;
   return collectionFolder ? `${collection}.${near.name}` : near.name;
 }

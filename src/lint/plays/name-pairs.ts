@@ -75,9 +75,9 @@ function printAsOne({ unread, meant }: Pair, atSetters: Findings): readonly Fold
 
 /**
  * Reports the pair at its read, in place of the findings at the places that set the unread name.
- * Undefined if the read is not the likely mistake: something sets the name that is read, or that name has no reads, or
- * at least as many as the other has setters.
- * Empty if `never-set.ts` already has a finding at the read that is at least as severe.
+ * The read of `max_client` is the likely mistake if nothing sets `max_client`, and fewer places read it than set
+ * `max_clients`. Otherwise the result is undefined, and the caller keeps the findings at the setters.
+ * The result is empty if `never-set.ts` already has a finding at the read that is at least as severe.
  */
 function reportAtRead(
   files: LintedFiles,

@@ -80,8 +80,8 @@ export function findListsAsText(
 }
 
 /**
- * Whether a text is the value of a variable that nothing reads. A read of a list does not count there. It counts
- * anywhere else, since asking whether a play gets to it would run all plays.
+ * Whether a text is the value of a variable that nothing reads. Ansible never evaluates such a text, so it causes no
+ * finding. Any other text is assumed to be evaluated, since asking whether a play gets to it would run all plays.
  */
 function isUnreadVariable(
   { project, sources }: LintedFiles,

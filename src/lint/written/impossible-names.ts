@@ -25,18 +25,18 @@ export function findImpossibleNames({ scanned }: LintedFiles): readonly Foldable
     ({ content, root }) => content === 'ini' || !root.children.some(({ key }) => key === 'plugin'),
   );
   // A host with an address may have any name.
-  const aliases = new Set(
+  const hostsWithAddress = new Set(
     listLines(inventories, 'hosts')
       .filter(hasAddress)
       .map(({ key }) => key),
   );
   return [
     ...listSections(inventories, 'hosts').flatMap(({ group, lines }) =>
-      lines.flatMap((line) => checkHost(line, group, aliases.has(line.key)) ?? []),
+      lines.flatMap((line) => checkHost(line, group, hostsWithAddress.has(line.key)) ?? []),
     ),
     ...(['hosts', 'children', 'vars'] as const)
       .flatMap((role) => listSections(inventories, role))
-      .flatMap((section) => checkTextInPlaceOfMap(section, aliases) ?? []),
+      .flatMap((section) => checkTextInPlaceOfMap(section, hostsWithAddress) ?? []),
   ].map(plain);
 }
 
@@ -44,12 +44,12 @@ function hasAddress({ children }: Item): boolean {
   return children.some(({ key = '' }) => /^ansible_(?:(?:ssh_)?host|connection)$/.test(key));
 }
 
-/** `isAlias` is true if the inventory says how to reach a host of this name. */
-function checkHost(line: Item, group: string, isAlias: boolean): Diagnostic | undefined {
+/** `isReachable` is true if the inventory says how to reach a host of this name. */
+function checkHost(line: Item, group: string, isReachable: boolean): Diagnostic | undefined {
   const { key = '', children } = line;
   const isIni = line.form === 'ini';
   if (key.includes('=')) return reportAssignment(line, key, group, isIni);
-  if (isAlias) return undefined;
+  if (isReachable) return undefined;
   if (!isIni && /^(?:vars|children|hosts)$/.test(key) && children.length > 0)
     return report(
       line,
@@ -69,8 +69,9 @@ function looksLikeHost(word: string): boolean {
 /** In YAML, Ansible takes a text below `hosts`, `children` or `vars` for one name. */
 function checkTextInPlaceOfMap(
   { group, role, item }: Section,
-  aliases: ReadonlySet<string | undefined>,
+  hostsWithAddress: ReadonlySet<string | undefined>,
 ): Diagnostic | undefined {
+  // The written text is not the value if it is a YAML alias, as in `hosts: *web`, or has a tag.
   if (!item.form.endsWith('scalar') || item.alias !== undefined || item.hasTag) return undefined;
   // Strips comments, then an anchor and the header of a block scalar, and then quotes.
   const text = writtenValue(item)
@@ -78,7 +79,7 @@ function checkTextInPlaceOfMap(
     .replace(/^\s*(?:&\S+\s*)?(?:[|>]\S*)?/, '')
     .replace(/^["']|["']$/g, '')
     .trim();
-  if (/^(?:|~|null)$/i.test(text) || aliases.has(text)) return undefined;
+  if (/^(?:|~|null)$/i.test(text) || hostsWithAddress.has(text)) return undefined;
   const value = { source: item.source, start: item.valueStart, end: item.valueEnd };
   if (role === 'vars') {
     const name = /^\w+(?=\s*[=:])/.exec(text)?.[0] ?? 'NAME';

@@ -31,6 +31,7 @@ interface Nesting {
 export function findMergedGroups({ scanned }: LintedFiles): readonly Foldable[] {
   const files = scanned.filter(({ content }) => content === 'yaml');
   const sections = listSections(files, 'children').filter(({ group }) => group !== 'all');
+  // Each place where a group stands below a parent and has content, as `web` below `staging` does.
   const nested = sections.flatMap(({ group, lines }) =>
     lines.flatMap((item) => (item.children.length === 0 ? [] : { parent: group, item })),
   );
@@ -52,6 +53,8 @@ export function findMergedGroups({ scanned }: LintedFiles): readonly Foldable[] 
   return [...groupedBy(nested, ({ item }) => item.key ?? '')].flatMap(([group, places]) => {
     if (places.every(({ parent }) => parent === places[0].parent)) return [];
     const nestedItems = new Set<Item | undefined>(places.map(({ item }) => item));
+    // A section is a `hosts` or `children` of the group, and `item.parent` is the key of the group above it. If that
+    // key is none of the nested places, the section stands at the top level.
     const hasMembersAtTop = (sectionsByGroup().get(group) ?? []).some(
       ({ item, lines }) => lines.length > 0 && !nestedItems.has(item.parent),
     );

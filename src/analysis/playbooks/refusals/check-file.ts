@@ -47,6 +47,7 @@ function checkPlaybook(root: Node, findings: Findings): void {
       continue;
     }
     const keywords = node.entries.filter(({ key }) => shortPluginName(key) !== 'import_playbook');
+    // An item without `import_playbook` is a play.
     if (keywords.length === node.entries.length) checkPlay(node, findings);
     else {
       pushAll(refusals, checkKeys(keywords, 'playbookImport', 'keyword of `import_playbook`'));
@@ -60,6 +61,8 @@ function checkPlay(play: MapNode, findings: Findings): void {
   const { refusals } = findings;
   const ofKeys = checkKeys(play.entries, 'play', 'keyword of a play');
   pushAll(refusals, ofKeys);
+  // A typo such as `host:` has its own refusal, whose `slip` names the intended key. The missing `hosts` is then not
+  // reported too.
   if (!ofKeys.some(({ slip }) => slip?.intended === 'hosts')) pushAll(refusals, checkHosts(play));
   pushAll(refusals, checkValues(play, 'play'));
   const user = findEntry(play, 'user');

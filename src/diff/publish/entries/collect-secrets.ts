@@ -49,6 +49,7 @@ export function collectSecrets({ comparison, calls }: Findings): Hidden {
     ),
     ...callPairs.flatMap((pair) => (pair.old && pair.new ? mapBoth(pair, joinArguments) : [])),
   ];
+  // Variables are hidden for their use as secrets only in text and Markdown (`isForPeople`), and not in JSON.
   const secretVariables = request.isForPeople ? listSecretVariables(calls, callPairs) : [];
   return {
     isSecret: anyOf([createSecretTest(secretVariables), comparison.isSecret]),
@@ -103,6 +104,7 @@ function listSecretVariables(
  * marks it as a secret, such as `.pgpass`.
  */
 function listSecretsOfFiles(writes: readonly FileWrite[]): readonly SecretPath[] {
+  // A config that is a secret as a whole (`isSensitive`) is hidden in any case, so its name marks no variable.
   const contentsOfSecretFiles = new Set(
     writes.flatMap(({ isSensitive, path, content }) =>
       !isSensitive && isSecretFile(path) ? content : [],

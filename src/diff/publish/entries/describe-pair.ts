@@ -126,6 +126,7 @@ function describeUnequal(
 ): Finding | undefined {
   const { comparer, hasMoved } = difference;
   const { digests } = comparer;
+  // `withEditedAssertion` adds the `that` of an `assert` whose conditions are edited, even if their results are equal.
   // If the review has an entry for the file, that entry shows the destination and the attributes.
   const parts = withEditedAssertion(calls, listChangedParts(digests, calls)).filter(
     ({ keys: [key = ''] }) => !isInFiles || !/^(?:dest|path|mode|owner|group)$/.test(key),
@@ -159,8 +160,9 @@ function describeUnequal(
       ? [remarkLine('its `src` has another name, which the file gets if `dest` is a folder')]
       : []),
   ];
-  // A condition that gives no boolean is *refused* by ansible-core 2.19. If that is so on just one side
-  // (`areRefusedAlike` is false), the caller needs a finding to add its remark to.
+  // There is nothing to say if the entry of the file shows all. The exception is a condition that gives no boolean on
+  // just one side (`areRefusedAlike` is false). ansible-core 2.19 refuses such a condition, and the caller needs a
+  // finding to which it can add a remark about that.
   const isAllInFileEntry = isInFiles && parts.length + lines.length === 0;
   if (isAllInFileEntry && areRefusedAlike(calls)) return undefined;
   if (lines.length === 0) return describeChangedInputs(calls);

@@ -92,8 +92,8 @@ export function listCallChanges(
         // An entry for the made-up host shows the `hosts` pattern of its play in place of hosts.
         standIn: host === otherHost ? (standIn ?? patternOf(step.play)) : undefined,
       };
-      // Hosts with the same key share an entry. The key leaves out where a missing name was defined, which may differ
-      // by host.
+      // Hosts with the same key share an entry. A failing change may have a `missingName`, with the place where each
+      // host used to define that name. In the key, `keyOfFailure` replaces this field with a text without the place.
       const missingName = change.status === 'fails' && keyOfFailure(change);
       const key = formatLocation(span) + JSON.stringify({ ...change, missingName });
       const { hosts, playbooks, causes } = memo(changes, key, () => ({

@@ -68,7 +68,8 @@ export function selectsCreated(run: PlayRun, { written }: CreatedHost): boolean 
     written.some(
       (created) =>
         canCreate(created, name) ||
-        // A computed name is taken for that of a group which the inventory leaves without hosts.
+        // With `groups: "{{ role }}"`, the group may have any name. It is assumed to be one that would otherwise select
+        // no host: not `localhost`, not a host of the inventory, and not a group with members.
         (created.kind === 'group' &&
           created.isOpen &&
           name !== 'localhost' &&
