@@ -64,13 +64,14 @@ export function makeReview<Reader extends Audience>(
 function createDescriber(
   system: System,
   inventories: readonly ComparedInventory[],
-): (findings: ComparedInventory) => WordedComparison {
+): (inventory: ComparedInventory) => WordedComparison {
   // Drops the findings that another inventory refutes, such as that no host runs a task.
   const dropRefuted = oncePerObject(openRefutedFilter(inventories));
   const toWords = openWording(inventories.map(dropRefuted));
   return oncePerObject((inventory: ComparedInventory) => {
     const findings = dropRefuted(inventory);
     const comparison = toWords(findings);
+    // `calls` is the comparison of the tasks, if they were compared. `listRuns` gets it without the refuted findings.
     const { calls } = findings;
     const doubts = calls ? doubtOtherHosts(calls, comparison.namedHosts) : [];
     const worded = { ...comparison, doubts: [...comparison.doubts, ...doubts] };

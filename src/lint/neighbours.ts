@@ -62,8 +62,8 @@ function* findNeighbours(
     hasOtherFiles ? [inventoryFolder, ...consumers] : consumers,
     { followsLinks: true, maxEntries: maxSearchedEntries },
   );
-  // The candidates are the inventories in the searched folders. An inventory of this run (a *peer*) is one wherever it
-  // lies, if it also reads a file that is included from the linted inventory's folder.
+  // The candidates are the inventories in the searched folders. A *peer*, which is another inventory of this run, is a
+  // candidate wherever it lies, provided that it reads an included file which lies in the linted inventory's folder.
   const includedFromFolder = new Set(
     [...included].filter((path) => isWithin(inventoryFolder, path)),
   );
@@ -89,14 +89,15 @@ function* findNeighbours(
     if (!mayBeNeighbour) continue;
     if (resolution.valid) resolutions.push(resolution);
     else {
-      // An inventory that was not loaded completely may read any included file.
       broken.push(path);
+      // An inventory that was not loaded completely may read any included file.
       for (const sharedPath of resolution.loaded.workspace.complete ? readByBoth : included)
         maybeShared.add(sharedPath);
     }
   }
   return {
     resolutions,
+    // Without `--consumers`, an inventory that uses the exports may lie anywhere.
     isComplete: consumers.length > 0 && search.isComplete,
     isCutShort: !search.isComplete,
     broken,

@@ -46,7 +46,7 @@ export async function mergeOtherSources(
     const typedOnly = { value: openTyped(files, loaded, { whole: resolved }), diagnostics: [] };
     return loadMixed(typedOnly, request, new Map());
   };
-  // The rules see the disabled hosts too. A second merge without them shows which ones another source still lists.
+  // The first merge includes the disabled hosts, since the rules check these too.
   const otherSources = describeOtherSources(
     await merge(withDisabledHosts(resolution)),
     environment,
@@ -55,6 +55,7 @@ export async function mergeOtherSources(
   // Our inventory plugin, if it is enabled, keeps a disabled host out even if another source lists it.
   if (otherSources.merged === undefined || disabled.length === 0 || enablesPlugin(files.config()))
     return otherSources;
+  // The second merge leaves the disabled hosts out. Any that is still in its result comes from another source.
   const listed = new Set((await merge(resolution)).value.listHosts());
   const stillListed = disabled.filter(({ name }) => listed.has(name)).map(reportStillListed);
   return { ...otherSources, warnings: [...otherSources.warnings, ...stillListed] };
@@ -82,6 +83,7 @@ export function describeOtherSources(
 ): OtherSources {
   const { system } = value.files;
   const levels = readConfiguredLevels(system);
+  // Such a warning says "the hosts and values of `legacy.ini` are left out", and why.
   const isSourceLeftOut = ({ code }: Diagnostic): boolean => code === 'ansible/uncertain-value';
   const lacksAnsible = value.merged === undefined && findAnsible(system) === undefined;
   const findings = [...value.warnings, ...diagnostics]
@@ -93,6 +95,7 @@ export function describeOtherSources(
     (['import/ansible-failed', 'import/needs-running'].includes(finding.code) &&
       sources.some((source) => isWithin(source, finding.span.source.path)));
   return {
+    // `value` is the whole inventory. Its own field `merged` is set only if Ansible has merged other sources into it.
     merged: value.merged && value,
     gaps: findings
       .filter(isAboutUnreadSource)

@@ -77,6 +77,8 @@ export function haveSameValue(left: Comparable, right: Comparable): boolean {
   const resultCount = [left, right].filter(({ result }) => result).length;
   // Without any result, the written values decide. The same text also agrees if only one side has evaluated it.
   if (resultCount === 0 || (resultCount === 1 && isWrittenAlike)) return isWrittenAlike;
+  // Otherwise the values must be equal. Two values that are missing or hidden (`isRedacted`) look equal whatever they
+  // are, so these must be written alike too.
   const value = valueOf(left);
   return (
     isSame(value, valueOf(right)) && (isWrittenAlike || (value !== undefined && !isRedacted(value)))

@@ -174,6 +174,7 @@ export function listPlay({ callsOf }: Catalog, run: PlayRun, host: string): Play
   // A host never gets to the tasks of an included file that Ansible refuses to load.
   const steps = listStepsOf(run, host).filter((step) => !isInRefused(step));
   const unknownAt = openUnknown(steps, host);
+  // A handler whose name has a template is notified by the evaluated name, which its first entry has.
   const nameOfHandler = (step: Step): string => {
     const written = writtenName(step);
     const [entry] = isTemplated(written) ? callsOf(step)(host) : [];

@@ -133,12 +133,13 @@ type ScannedRead = { readonly kind: 'name'; readonly name: string } | { readonly
 export function scanReadsOfHosts(code: string): readonly ScannedRead[] {
   if (!code.includes('hostvars')) return [];
   const chains = code.match(extractedRead) ?? [];
-  // The code without the reads whose names are known. Such a read loses only its first word, since there may be another
-  // in its brackets, as in `hostvars[hostvars[a][b]].port`.
-  const rest = code
+  // A `hostvars` that remains in this text reads a name that is not known. Of a match of `fixedRead`, only the leading
+  // `hostvars` is removed, since its brackets may hold another read, as in `hostvars[hostvars[a][b]].port`.
+  const withoutKnownReads = code
     .replaceAll(extractedRead, '')
     .replaceAll(fixedRead, (read) => read.slice('hostvars'.length));
   const names = [
+    // Each spelling has its own group in `fixedRead`, and only one of the groups captures a name.
     ...Array.from(code.matchAll(fixedRead), (match) => match.slice(1).join('')),
     // The first word of each string, such as `db` in `map(attribute='db.port')`.
     ...chains.flatMap((chain) => chain.match(/(?<=["'])\w+/g) ?? []),
@@ -146,7 +147,7 @@ export function scanReadsOfHosts(code: string): readonly ScannedRead[] {
   return [
     ...names.map((name) => ({ kind: 'name' as const, name })),
     // Any other use, such as `hostvars[host][name]`, may read every variable.
-    ...(/\bhostvars\b/.test(rest) ? [{ kind: 'any name' as const }] : []),
+    ...(/\bhostvars\b/.test(withoutKnownReads) ? [{ kind: 'any name' as const }] : []),
   ];
 }
 
@@ -161,6 +162,7 @@ function scanHostvars(code: string): Words {
 export function wordsOfGroups(code: string): Words {
   if (!/groups|play_(?:hosts|batch)/.test(code)) return [];
   return [
+    // The first group of `groupRead` captures the name in `groups['web']`, and the second that in `groups.web`.
     ...Array.from(code.matchAll(groupRead), ([, quoted, name = quoted]) =>
       name === undefined ? anyGroup : groupWord(name),
     ),

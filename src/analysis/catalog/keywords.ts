@@ -124,16 +124,17 @@ const backends = new Map([
 const listKeywords = oncePerObject((step: TaskStep): ReadonlyMap<string, Node> => {
   const { node } = step;
   const module = step.kind === 'task' ? callOf(step.task).module : '';
-  // Only a collection knows which modules are in its groups.
-  const ofGroups = listDefaults(step).filter(
+  // Only a collection knows which modules are in its groups, and only a run knows the backend.
+  const possibleDefaults = listDefaults(step).filter(
     ({ key }) => key.startsWith('group/') || backends.get(module)?.includes(shortNameOf(key) ?? ''),
   );
   const written = [
     ...plainKeywords.map((key) => [key, findKeyword(step, key)] as const),
     ...ownKeywords.map((key) => [key, nodeAt(node, key)] as const),
     ...['pause', 'break_when'].map((key) => [key, nodeAt(node, 'loop_control', key)] as const),
+    // `local_action` implies `delegate_to: localhost`.
     ['delegate_to', nodeAt(node, 'local_action') && textAt(node, 'localhost')] as const,
-    ...ofGroups.map(({ key, value }) => [key, value] as const),
+    ...possibleDefaults.map(({ key, value }) => [key, value] as const),
   ];
   return definedEntries(written.filter(([, value]) => value?.kind !== 'null'));
 });
@@ -152,6 +153,7 @@ export function readKeywords(step: TaskStep, read: ReadArgument): Map<string, Ar
     ...Array.from(listKeywords(step), ([key, node]) => [key, read(node, [key])] as const),
     ['environment', toMapArgument(readEnvironment(step, read))],
     ...resultKeywords.map((key) => [key, readCode(itemsAt(step.node, key))] as const),
+    // Only a `register` that maps names to expressions counts, and the expressions are kept as code.
     [
       'register',
       toMapArgument(
@@ -202,11 +204,13 @@ export function listSections(
   return listChain(step).flatMap(({ task }) =>
     (task?.blocks ?? []).map((block, depth) => {
       // `parts` has, for each block, the list of tasks that leads to this one.
-      const section = (['rescue', 'always'] as const).find(
+      const rescueOrAlways = (['rescue', 'always'] as const).find(
         (key) => nodeAt(block, key) === task?.parts[depth],
       );
-      const plain = nodeAt(block, 'always') ? 'before always' : 'block';
-      return section ?? (itemsAt(block, 'rescue').length > 0 ? 'rescued' : plain);
+      const nameWithoutRescue = nodeAt(block, 'always') ? 'before always' : 'block';
+      return (
+        rescueOrAlways ?? (itemsAt(block, 'rescue').length > 0 ? 'rescued' : nameWithoutRescue)
+      );
     }),
   );
 }

@@ -76,10 +76,12 @@ function markRequired(files: Files, expansions: readonly Expansion[]): readonly 
  * treated like any other encrypted source instead, which a command may skip.
  */
 function leaveLockedToAnsible(system: System, members: readonly Member[]): readonly Member[] {
+  // `isNamed` holds for a member that the command line or any `ansible.cfg` names.
   if (!members.some(isNamed)) return members;
   const locked = new Set(
     members.filter((member) => member.path && !isNamed(member) && isLocked(system, [member.path])),
   );
+  // A command may skip an ordinary member that `isBesideTyped`. That holds only if a typed member remains.
   const hasTyped = members.some((member) => member.path && !locked.has(member));
   return members.map((member) =>
     locked.has(member)

@@ -59,20 +59,21 @@ export function findDirectUse(project: Project, path: string): FileUse | undefin
   const usesAround = listUsesAround(project)(path);
   // The path is a folder if it is a link or a submodule. It then stands for all that is in it.
   const usesInside = files.isFolder(path)
-    ? [...places].flatMap(([place, uses]) => (isWithin(path, place) ? uses : []))
+    ? [...places].flatMap(([loadedPath, uses]) => (isWithin(path, loadedPath) ? uses : []))
     : [];
-  const loaded = [...usesAround, ...usesInside];
-  const users = [...new Set(loaded.flatMap((place) => [...place.users]))];
+  const allUses = [...usesAround, ...usesInside];
+  const users = [...new Set(allUses.flatMap((use) => [...use.users]))];
   const owner = findVarsOwner(project, path);
   if (owner !== undefined) return { users: [owner, ...users], kind: 'variables' };
-  const [first] = loaded;
+  const [first] = allUses;
   if (first === undefined) return isUnreadPlaybook(project, path) ? unreadPlaybook : undefined;
   // A file of requirements stays `settings`, even if a name such as `{{ os }}-{{ release }}.yml` happens to fit it, as
   // it fits `galaxy-requirements.yml`.
   if (usesAround.some(({ kind }) => kind === 'settings') && readRequired(files, path).size > 0)
     return { users, kind: 'settings' };
-  const isContent = usesInside.length > 0 || loaded.some(({ kind }) => kind === 'content');
-  const role = loaded.find((place) => place.role !== undefined)?.role;
+  // A folder counts as `content`, and so does a file with any such use. Otherwise the nearest use gives the kind.
+  const isContent = usesInside.length > 0 || allUses.some(({ kind }) => kind === 'content');
+  const role = allUses.find((use) => use.role !== undefined)?.role;
   return { users, kind: isContent ? 'content' : first.kind, role };
 }
 
@@ -148,6 +149,7 @@ const listPlaces = oncePerObject((project: Project) => {
   const { files } = project;
   const places = new Map<string, LoadedPlace[]>();
   const playsByRolesFolder = new Map<string, SearchingPlay[]>();
+  // A path has at most one use of each kind, which collects all its users.
   const add: Add = (path, kind, users, role) => {
     const uses = memo(places, files.realPath(path), () => []);
     const place = uses.find((use) => use.kind === kind) ?? { users: new Set(), kind, role };
@@ -237,6 +239,7 @@ function addSettingsAndPlugins(project: Project, add: Add): void {
   // The plugins and settings that read the inventory affect all hosts.
   for (const folder of project.inventoryFolders.map(project.openFolder)) {
     for (const path of listPluginFolders(project, folder))
+      // Such as `vars_plugins` or `plugins/inventory`.
       if (/(?:vars|inventory)(?:_plugins)?$/.test(path)) add(path, 'content', ['all']);
     if (folder.config.file) add(folder.config.file.path, 'settings', ['all']);
   }

@@ -103,7 +103,8 @@ export function createEngine(plays: Interpreter, options: EngineOptions): Engine
   const isOldCore = controller.oldCore !== undefined;
   const { texts } = project.files.all;
   const effort = effortOf(project);
-  // The evaluator needs these two, and they need its stack. So they get functions that reach it once it exists.
+  // The evaluator is built from the watcher and the recorder, which in turn need its `stack` and `parts`. So they get
+  // functions that read these later, once the evaluator exists.
   const watcher = createWatcher(() => stack, controller, effort);
   const recorder = createRecorder(() => evaluator.parts, effort);
 

@@ -61,7 +61,10 @@ interface SharedTrace {
   readonly length: number;
 }
 
-/** Inputs are nested as deeply as their chain is long, so a longer one counts as reading anything. */
+/**
+ * Inputs are nested as deeply as their chain is long, so a task at the end of a longer chain counts as reading
+ * anything. That trace, `tooLong`, has nothing nested in it, so a chain through it starts again at 0.
+ */
 const maxChainLength = 12;
 const tooLong: SharedTrace = { inputs: [anything], length: 0 };
 
@@ -114,7 +117,8 @@ export function traceShared(
     step.run.interpreter.sharing.share(computeTrace),
   );
   const { inputs, length } = sharedTrace(viewpoint.host);
-  // If another trace is being computed, it has read this one, whose chain may be its longest.
+  // If the trace of a later task is being computed, that task has just read this trace. Its item, on top of the stack,
+  // is raised to the length of this chain.
   if (chainLengths.length > 0) chainLengths.push(Math.max(chainLengths.pop() ?? 0, length));
   return inputs;
 }

@@ -81,6 +81,7 @@ export function listWrites(job: WriteJob): readonly FileWrite[] {
     keywords,
     loopFailure,
   } = job;
+  // An argument that is not set has no segments, so its `knownText` is empty. `isOn` gives `yes`, `no` or `may`.
   const delegate = segmentsOf(keywords.get('delegate_to')) ?? [];
   const dest = segmentsOf(args.get('dest'));
   const src = segmentsOf(args.get('src')) ?? [];
@@ -101,7 +102,7 @@ export function listWrites(job: WriteJob): readonly FileWrite[] {
     }),
   );
   /** Reads the content of a candidate. If the loop fails, so does each content. */
-  const readWith = ({ source, read }: Candidate): Content => {
+  const readCandidate = ({ source, read }: Candidate): Content => {
     if (loopFailure !== undefined)
       return {
         kind: 'fails',
@@ -121,7 +122,7 @@ export function listWrites(job: WriteJob): readonly FileWrite[] {
     span: node,
     name: stringAt(node, 'name'),
     source: candidate.source,
-    content: readWith(candidate),
+    content: readCandidate(candidate),
     attributes,
     conditions: candidate.condition ? [...conditions, candidate.condition] : conditions,
     notifies: job.notifies,
@@ -271,6 +272,7 @@ function readContent(job: WriteJob): Content {
   const written = nodeAt(job.step.task.args, 'content');
   if (written !== undefined && written.kind !== 'null')
     return renderContentArgument(job, job.scope, written);
+  // The task does not write `content` itself, but may get it from elsewhere, such as `module_defaults`.
   const segments = segmentsOf(job.args.get('content'));
   return segments ? { kind: 'text', segments } : notRendered('it has no source', []);
 }

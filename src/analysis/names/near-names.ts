@@ -45,7 +45,8 @@ export function openNearNames(
   const candidates = once(() => listCandidates(names, knownNames));
   const byCase = once(() => groupedBy(candidates(), (name) => name.toLowerCase()));
   const byRest = once(() => groupedBy(candidates().flatMap(listOmissions), ({ rest }) => rest));
-  // The known names that have another word in the place of the omitted one.
+  // The known names that have another word in the place of the omitted one: `db_main_host` and `db_main_port` both
+  // have the rest `db_main`, with the word at index 2 omitted. Words with digits, as in `db1` and `db2`, do not count.
   const listReplaced = ({ rest, word, at }: Omission): readonly NearName[] =>
     (byRest().get(rest) ?? [])
       .slice(0, maxAlike)
@@ -64,6 +65,7 @@ export function openNearNames(
     ...(byCase().get(name.toLowerCase()) ?? [])
       .filter((other) => other !== name)
       .map((other): NearName => ({ name: other, difference: 'case' })),
+    // The known names that become this name if one of their words is omitted.
     ...(byRest().get(name) ?? []).map(({ whole, word }): NearName => ({
       name: whole,
       difference: whole === `${name}_${word}` ? 'last word' : 'added word',

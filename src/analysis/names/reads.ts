@@ -100,13 +100,14 @@ function distinct(reads: readonly NameRead[]): readonly NameRead[] {
 function readFile(project: Project, source: Source): readonly NameRead[] {
   const { path } = source;
   const { kind } = classifyPath(project, path);
-  const isYaml = !isTemplateFile(project, path);
-  if (isYaml && isLoadedAsYaml(project, path)) return readYaml(project, source);
+  const mayBeYaml = !isTemplateFile(project, path);
+  if (mayBeYaml && isLoadedAsYaml(project, path)) return readYaml(project, source);
   if (kind === 'plugins' && path.endsWith('.py')) return [];
+  // The ways in which the file is rendered: none if it is only copied, and undefined if no task is known to name it.
   const renderings = findRenderings(project, path);
   if (renderings !== undefined) return readRendered(source, renderings);
   if (path.endsWith('.j2') || kind === 'templates') return readWithUsualDelimiters(source);
-  return isYaml && kind !== 'files' ? readYaml(project, source) : [];
+  return mayBeYaml && kind !== 'files' ? readYaml(project, source) : [];
 }
 
 function readYaml(project: Project, source: Source): readonly NameRead[] {

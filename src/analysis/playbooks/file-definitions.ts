@@ -70,13 +70,15 @@ export const definitionsInInventory = oncePerObject((root: Node): Definitions =>
     // belongs to `nginx`. At that `vars`, it then adds `port` with this owner.
     const roleOf = new Map<Entry | undefined, string | undefined>();
     walkNodes(root, (node, entry) => {
-      for (const item of entry?.key === 'roles' ? mapsOf(node) : [])
-        roleOf.set(findEntry(item, 'vars'), stringAt(item, 'role'));
+      if (entry?.key === 'roles')
+        for (const item of mapsOf(node))
+          roleOf.set(findEntry(item, 'vars'), stringAt(item, 'role'));
       const owner = entry && roleOf.get(entry);
       const kind = owner === undefined ? 'inventory' : 'role_entry_vars';
       // Variables are the keys directly below `vars` or `compose`, and the keys below each host of `hosts`.
       const varsOfHosts = entry?.key === 'hosts' ? entriesOf(node).map(({ value }) => value) : [];
       const holdsVariables = entry?.key === 'vars' || entry?.key === 'compose';
+      // A key such as `app-port` is listed as `app_port`, as a typed inventory may pass it to Ansible.
       for (const map of holdsVariables ? [node] : varsOfHosts)
         for (const { key, value } of entriesOf(map))
           add(key.replaceAll('-', '_'), { kind, owner, span: value });
@@ -162,9 +164,9 @@ function addTasks(add: Add, tasks: readonly Task[]): void {
       // The `vars` of a block come up with each of its tasks.
       if (!addIfNew(seen, map)) continue;
       // The `vars` of a task that calls a role count like those of an entry in `roles`. Those of its blocks do not.
-      if (role === undefined || map !== nodeAt(node, 'vars'))
-        addEntries(add, map.entries, 'task vars');
-      else addEntries(add, map.entries, 'role_entry_vars', role);
+      if (role !== undefined && map === nodeAt(node, 'vars'))
+        addEntries(add, map.entries, 'role_entry_vars', role);
+      else addEntries(add, map.entries, 'task vars');
     }
     for (const { name, span, expression } of listRegistered(node))
       add(name, { kind: 'register', span, ...(expression && { isPart: true }) });

@@ -42,10 +42,12 @@ export function findNeededSetting(
   const shortName = role.slice(inRoles).split(sep).slice(2).join('.');
   const namesRoleIn = (owner: string): boolean =>
     name === `${owner}.${shortName}` || (name === shortName && searches(owner));
+  // An installed collection needs the folder above `ansible_collections` on the search path. Any other needs a link.
   if (collection && namesRoleIn(collection))
     return isInstalledCollection
       ? { ...addTo('collections_path', join(aboveRoles, '..', '..', '..')), collection }
       : { ...addTo('collections_path', aboveRoles), collection, needsLink: true };
+  // A plain role needs the folder that remains if `name` is cut from the end of its path.
   return !isInstalledCollection && role.endsWith(sep + name)
     ? addTo('roles_path', role.slice(0, -name.length - 1))
     : undefined;
@@ -67,7 +69,8 @@ function describeNeed(
   setting: NeededSetting['setting'],
   folder: string,
 ): NeededSetting {
-  // The advice is for the `ansible.cfg` of the project. Without one, it is for a new one where Ansible starts.
+  // The advice is for the `ansible.cfg` of the project, or else for a new one in the folder where Ansible starts.
+  // `findHome` is undefined if there is no such file, or only that of the user or the machine.
   const path = (findHome(config) && config.file?.path) ?? join(config.start, 'ansible.cfg');
   const entry = relativePath(system.realPath(dirname(path)), folder) || '.';
   return { setting, folder, entry, file: displayName(system, path) };

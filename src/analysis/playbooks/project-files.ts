@@ -212,7 +212,8 @@ export function openProjectFiles(
       const source = contentOf(path);
       if (!('text' in source)) return withGap(source.kind, path, source.reason);
       if (isVaultText(source.text) && paths.admits(path)) {
-        // Only a vault file is noted for `decrypt`, since no password opens a file of git-crypt.
+        // `isVaultText` holds for a file of git-crypt too. No password opens such a file, so it stays out of
+        // `vaultFiles`, which `decrypt` goes through.
         if (!isGitCryptText(source.text)) memo(vaultFiles, path, () => false);
         return withGap('encrypted', path, vaultFiles.has(path) ? 'is encrypted' : lockedByGitCrypt);
       }

@@ -175,8 +175,10 @@ export function needsTags(node: Node): boolean {
 }
 
 /**
- * Whether a task may fail and then set nothing. With the string in `run_once: "no"`, it runs for the first host
- * alone, and the others do not get its result.
+ * Whether a task that is reached may still set nothing for a host. There are two cases:
+ * - `run_once` is a string such as `"no"`. The task then runs for the first host alone, and the others do not get its
+ *   result.
+ * - A `failed_when` may make the task fail.
  */
 export function maySetNothing(node: Node): boolean {
   const failure = nodeAt(node, 'failed_when');

@@ -44,10 +44,12 @@ export function chooseValue<Question>(
     const layers = itemAt(ranks, index)(question);
     for (let at = layers.length - 1; at >= 0; at--) {
       const layer = itemAt(layers, at);
-      const result =
-        layer.isUnread === true ? undefined : considerLayer(layer, name, options, mapsToMerge);
+      if (layer.isUnread === true) {
+        if (!ignoresUnread) unreadLayer = layer;
+        continue;
+      }
+      const result = considerLayer(layer, name, options, mapsToMerge);
       if (result !== undefined) return result;
-      if (layer.isUnread === true && !ignoresUnread) unreadLayer = layer;
     }
   }
   // No layer has decided the value, so the variable may also be unset, unless maps were merged.
@@ -74,8 +76,8 @@ function considerLayer(
   const isMerged = layer.combines === 'merge' && node?.kind === 'map';
   // `hidesLower` marks a task that has certainly run, although its result is not known.
   const isCertain = layer.condition === undefined || layer.hidesLower === true;
-  // An unknown list or map may have known parts. They hold only if no other value competes or is merged in, so
-  // `alsoUnknown` drops them otherwise.
+  // An unknown list or map, such as the item of a loop, may have known parts. These parts hold only if no other value
+  // competes or is merged in. Otherwise `alsoUnknown` gives an unknown value without them.
   const isAlone =
     (isCertain || layer.kind === 'loop_var') && options.length + mapsToMerge.length === 0;
   if (value.kind === 'unknown')

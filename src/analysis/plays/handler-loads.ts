@@ -64,6 +64,8 @@ export function listLoads(
     ),
     ...entered.filter(isIncluded),
   ].flatMap((role) => listHandlerFiles(role).map((path) => ({ role, path })));
+  // Each file is judged alone, and the loads that it keeps then return to their order in `loads`. The last flush of a
+  // play ignores `flushedAt`, so that it keeps each load whose handlers could run at any time.
   const keptLoads = new Map(
     [...groupedBy(loads, ({ path }) => path).values()].flatMap((ofFile) =>
       dropReplaced(ofFile, isLast ? -Infinity : flushedAt, meta),
@@ -115,8 +117,8 @@ type Load = Pick<FileLoad, 'role' | 'path'>;
  * A counts as long as a task before the include may have notified its handlers. It is dropped once `flushedAt` has
  * passed the include. If B were a second entry in `roles`, A would be dropped from the start.
  *
- * There are three exceptions: `hasIrreplaceable`, `isForOldCore` and `listens`. `flushTask` is the `meta` task that
- * asks for the flush.
+ * A replaced load still counts in three cases: `hasIrreplaceable`, `isForOldCore` and `listens`. `flushTask` is the
+ * `meta` task that asks for the flush.
  */
 function dropReplaced(
   loads: readonly [Load, ...Load[]],
@@ -148,6 +150,8 @@ function dropReplaced(
     const { role } = load;
     const since = findLoadingTime(role);
     const isForOldCore = load === loadOfOldCore;
+    // The handlers of this load can run only after it is there (`since`), and after the last flush. In the example, B
+    // sets `replacedFrom` to the time of the include, so A is replaced once `flushedAt` has reached that time.
     const isReplaced = replacedFrom <= Math.max(since, flushedAt);
     const { conditions } = role.scope;
     if (isAlwaysLoaded(role)) replacedFrom = Math.min(replacedFrom, since);

@@ -48,6 +48,8 @@ export function openHandlers(start: Step, walker: Walker): Handlers {
   let isFlushing = false;
   const runHandlers = (flush: Flush): void => {
     const { isLast } = flush;
+    // The last flush adds every handler, and so needs no names. In any other, `followNotification` extends this set
+    // with the names that the handlers notify in turn.
     const notified = new Set(isLast ? [] : listNotified(run.steps.slice(flushedSteps)));
     if (!isLast && notified.size === 0) return;
     const runNotified = (parent: Step, tasks: readonly Task[]): void => {
@@ -59,6 +61,7 @@ export function openHandlers(start: Step, walker: Walker): Handlers {
     const runFile = (load: FileLoad): void => {
       const { path } = load;
       const parent = makeParentStep(start, flush, load);
+      // The last flush follows the whole file. Any other picks the notified handlers from it.
       if (isLast) walker.enterFile(parent, parent.scope, path);
       else runNotified({ ...parent, kind: 'file', path, parent }, readHandlerFile(start, path));
     };
@@ -85,8 +88,9 @@ export function openHandlers(start: Step, walker: Walker): Handlers {
       const isMetaForEveryHost = meta !== undefined && isForEveryHost(meta);
       if (meta && !isMetaForEveryHost && run.steps.length > stepsBefore)
         run.conditionalFlushes.push(meta);
-      // A host that has skipped this flush still has its notifications at the next one. That matters only for lists of
-      // tasks, whose interpreter has `takesVisible`, and not for answers about variables.
+      // Marks the notifications so far as used up. An interpreter that lists tasks (`takesVisible`) does so only after
+      // a `meta` that every host takes, since a host that skips a flush still has its notifications at the next one.
+      // For answers about variables, that makes no difference.
       if (!run.interpreter.takesVisible || isMetaForEveryHost) flushedSteps = run.steps.length;
     },
   };

@@ -111,10 +111,12 @@ export function openPlay(
     listInOrder: once(() => {
       // For one given command line (`flags`), a single host is certainly the first.
       if (interpreter.flags && listPossibleHosts().length === 1) return listPossibleHosts();
+      // The pattern gives the order of the hosts, unless the keyword `order` changes it. An empty list means not known.
       return usesPattern && !nodeAt(play.node, 'order')
         ? match().listFirst().filter(isPossible)
         : [];
     }),
+    // `isOutOfStep` is true if `serial` or the strategy may let another host run a task first.
     listFirstHosts: () => (isOutOfStep(start) ? [] : run.listInOrder()),
     joinedBefore: (host) => sharing.ask(membershipOf, host),
     ...startProgress(),

@@ -220,11 +220,12 @@ function listExposed(question: Question, part: keyof RoleSources): readonly Play
     if (exposure.isRepeated === true && exposedLater.has(exposure.use)) return false;
     if (isCertain) exposedLater.add(exposure.use);
     const sources = isCertain ? exposure[part] : asUnexposed(exposure)[part];
-    const isRepeated = isCertain && exposure.isRepeated === true;
-    if (isRepeated) for (const layer of loadHighestFirst(sources)) bottomCopies.add(layer);
-    const layers = loadHighestFirst(isRepeated ? maySkipInOldest(sources) : sources);
-    pushAll(addedByIncludes, layers);
-    return question.wants === 'value' && layers.some(isWinner);
+    const isCertainRepeat = isCertain && exposure.isRepeated === true;
+    if (isCertainRepeat) for (const layer of loadHighestFirst(sources)) bottomCopies.add(layer);
+    // `maySkipInOldest` marks the sources as ones that only may apply, depending on the version of ansible-core.
+    const ofExposure = loadHighestFirst(isCertainRepeat ? maySkipInOldest(sources) : sources);
+    pushAll(addedByIncludes, ofExposure);
+    return question.wants === 'value' && ofExposure.some(isWinner);
   });
   const layers = [...loadedWithPlay, ...addedByIncludes.reverse()];
   // A repeated import that is certain at another place needs no copy at the bottom.
@@ -338,6 +339,7 @@ function listSetByTasks(log: Log, question: Question): readonly PlayLayer[] {
   const { names, host, wants } = question;
   const writes = host === noHost || wants === 'written' ? [] : log.find(names);
   if (writes.length === 0) return [];
+  const isAboutOneName = names?.length === 1;
   const layers = new Set<PlayLayer>();
   // The names that a later write certainly sets. A question about many variables skips the writes that have only such
   // names.
@@ -352,8 +354,9 @@ function listSetByTasks(log: Log, question: Question): readonly PlayLayer[] {
     if (!maySet(change, names)) return false;
     const layer = isCertain ? change : asPossible(change);
     layers.add(layer);
-    if (names?.length === 1) {
+    if (isAboutOneName) {
       if (wants === 'layers') return layers.size >= maxWrites;
+      // An unknown result makes the value unknown even if its task only may run. For `options`, the search goes on.
       return isWinner(layer) || (wants === 'value' && layer.result?.kind === 'unknown');
     }
     // A question about many variables never ends early, and only notes which names need no earlier write.
@@ -361,7 +364,7 @@ function listSetByTasks(log: Log, question: Question): readonly PlayLayer[] {
       for (const { key } of layer.vars.entries) settled.add(key);
     return false;
   };
-  visitChanges(writes, question, visit, names?.length === 1 ? undefined : isSettled);
+  visitChanges(writes, question, visit, isAboutOneName ? undefined : isSettled);
   return [...layers].reverse();
 }
 
@@ -391,13 +394,16 @@ export function replacing(layers: readonly PlayLayer[]): readonly PlayLayer[] {
     .flatMap((layer) => {
       const { vars, condition } = layer;
       const entries = vars.entries.filter(({ key }) => !replacedLater.has(key));
-      for (const { key, value } of condition === undefined ? entries : [])
-        if (value.kind === 'map') replacedLater.add(key);
+      if (condition === undefined)
+        for (const { key, value } of entries) if (value.kind === 'map') replacedLater.add(key);
       if (entries.length === vars.entries.length) return layer;
-      const key = entries.map((entry) => entry.key).join('\n');
-      return key === ''
+      const remainingNames = entries.map((entry) => entry.key).join('\n');
+      return remainingNames === ''
         ? []
-        : memo(reducedCopies(layer), key, () => ({ ...layer, vars: { ...vars, entries } }));
+        : memo(reducedCopies(layer), remainingNames, () => ({
+            ...layer,
+            vars: { ...vars, entries },
+          }));
     })
     .reverse();
 }

@@ -249,6 +249,7 @@ const listLoaded = oncePerObject((project: Project) => {
   for (const { how, paths, span, text, isTemplated } of references) {
     // Only the paths in the project or in installed content may be read.
     const readablePaths = paths.filter(files.admits);
+    // A name with a template may fit files of any kind, of which only those in YAML or JSON count.
     for (const path of readablePaths)
       if (!isTemplated || hasYamlName(path))
         memo(kinds, path, () => (how === 'vars_files' ? how : 'include_vars'));

@@ -87,19 +87,20 @@ export async function withTasks<T>(
   const otherHosts = createOtherHosts(inventory, request);
   const runAttempt = (): Promise<T> =>
     withVault(openKeyring, (decrypt) => {
-      const open = createTaskBuilder(otherHosts, notes.inHostvars, { decrypt, reveals });
+      const buildTask = createTaskBuilder(otherHosts, notes.inHostvars, { decrypt, reveals });
       const opener: TaskOpener = {
-        inInventory: (host) => open(undefined, host, variablesOfHost(shown, host, notes.inAnyPlay)),
+        inInventory: (host) =>
+          buildTask(undefined, host, variablesOfHost(shown, host, notes.inAnyPlay)),
         atStart(start, host) {
           // `listed` is the host without its `group_vars` and `host_vars`. The play adds these itself.
           const listed = host.files?.listed ?? host;
-          return open(
+          return buildTask(
             start,
             listed,
             variablesAtStep(start, listed, { plays: namedPlays(), notes, readsFew }),
           );
         },
-        atStep: (step, host) => open(step, host, variablesAtStep(step, host)),
+        atStep: (step, host) => buildTask(step, host, variablesAtStep(step, host)),
       };
       const listTasks: ListTasks = (host) => {
         const starts = usesPlays ? namedPlays().listStarts(host.host.name) : [];
@@ -124,22 +125,22 @@ function createTaskBuilder(
   otherHosts: OtherHosts,
   listNotes: ListPlayNotes,
   secrets: Pick<EvaluatorOptions, 'decrypt' | 'reveals'>,
-): (play: Step | undefined, host: ResolvedHost, variables: HostVariables) => Task {
+): (step: Step | undefined, host: ResolvedHost, variables: HostVariables) => Task {
   const interpreter = createFileInterpreter();
   const evaluators = new Map<string | undefined, Evaluator>();
   const hostvarsByStep = new Map<Step, OtherVariables>();
-  return (play, host, variables) => {
-    const evaluator = memo(evaluators, play?.play.folder.path, (folder) => {
+  return (step, host, variables) => {
+    const evaluator = memo(evaluators, step?.play.folder.path, (folder) => {
       const wholeInventory = toTemplateInventory(otherHosts.describe(folder), listNotes);
       return createEvaluator(wholeInventory, { ...secrets, interpreter });
     });
     // In a play, `hostvars` and `groups` also show what earlier tasks have set.
     const hostvars =
-      play && memo(hostvarsByStep, play, () => withWrites(evaluator.inventory, play));
+      step && memo(hostvarsByStep, step, () => withWrites(evaluator.inventory, step));
     const visible = hostvars
       ? { ...variables, members: hostvars.members, openOthers: () => hostvars }
       : variables;
-    return { play, evaluator, scope: evaluator.openScope(host.host.name, visible) };
+    return { play: step, evaluator, scope: evaluator.openScope(host.host.name, visible) };
   };
 }
 

@@ -115,8 +115,8 @@ function checkOwnerless(
   const [reader] = readers;
   // Even an uncertain reader, such as a path with a template, excuses a name that is not misspelled.
   if (reader !== undefined && meantOwner === undefined) return [];
-  // A misspelled name, or a host in `group_vars`, is a mistake even if a provider may exist. Only an unread source or a
-  // reader can then lower the finding to a hint.
+  // A misspelled name is a mistake even if a provider may exist. So is a name that exists as the other kind, such as a
+  // host in `group_vars`. Only an unread source or a reader can then lower the finding to a hint.
   const isMistake =
     meantOwner !== undefined || owners.group_vars.has(name) || owners.host_vars.has(name);
   // Says how the entry may be in use after all, in words that follow "unless".
@@ -125,6 +125,7 @@ function checkOwnerless(
     if (unread !== undefined) return `${unread} provides it`;
     // `findExpectation` finds the mentions of the name that the header lists, such as one in a Vagrantfile.
     if (!isMistake) return (providers.find(Boolean) ?? use.findExpectation(name))?.reason;
+    // A reader without a `span` is a link, and no line of a file.
     return reader && (reader.span ? `${lineOf(reader.span)} loads it` : 'a link leads to it');
   };
   const possibleUse = findPossibleUse();
@@ -168,11 +169,13 @@ function checkSkipped(
   rival: string | undefined,
 ): readonly UnusedFile[] {
   const { files } = use.project;
+  // A file of SOPS is meant for a vars plugin, and a file without variables loses nothing by being skipped.
   if (
     sopsEnding.test(path) ||
     files.readIf(path, (text) => holdsVariables(text, wrongEnding.test(path))) === undefined
   )
     return [];
+  // A play may load the file by its path, or a link may lead to it.
   if (use.findReader(path) !== undefined) return [];
   const span = fileStart(files.system, path);
   const {

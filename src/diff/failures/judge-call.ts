@@ -62,7 +62,7 @@ export function judgeCall(
     missingNames[0];
   const isOld = once(() => failedBefore(sides, faulty, unexpectedNames));
   // A fault is held against the change unless the play catches it, the play asks for the missing name, or the old side
-  // failed too.
+  // failed too. `isOld` may take work, so it is asked last, and for a conditional fault only with `findsWarnings`.
   const isNew =
     !fault.isCaught &&
     (findsWarnings || !fault.isConditional) &&
@@ -75,6 +75,7 @@ export function judgeCall(
     isNewFailure,
     isOld,
     isNewIfReached: isNew && fault.isConditional && isOnRealHost,
+    // A certain new fault is shown for any host. One that only stops the gate is not shown for a guest.
     isShown: (isNewlyCertain(faulty) && !isOld()) || (isNewFailure && isOnRealHost),
   };
 }
@@ -129,6 +130,7 @@ function isNewlyCertain({ call, fault, old }: FaultyCall): boolean {
   if (!fault.isCertain || fault.isCaught || old?.fault?.isCertain === true) return false;
   if (fault.kind === 'no boolean') return true;
   if (fault.kind === 'false assertion') return false;
+  // `endsRun` holds for a certain fault that nothing catches, and that is not conditional.
   return endsRun(fault) || lacksFact(call);
 }
 

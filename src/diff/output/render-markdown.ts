@@ -38,17 +38,17 @@ export function renderMarkdown(page: Page, options: MarkdownOptions = {}): strin
     (closing && `\n${closing}\n`) +
     (markers.length === 0 ? '' : '\n') +
     markers.map((marker) => `<!-- inventory-script: ${marker} -->\n`).join('');
-  const noteRest = (count: number): string =>
+  const noteAtEnd = (count: number): string =>
     `\n… and ${counted(count, 'more line')}, too many for a comment. To see all changes, run ${quote(command)}.\n`;
   const blocks = page.sections.map(toBlock);
   const shares = shareRoom(
     blocks.map((block) => fence(block, block.lines).length),
-    limit - head.length - end.length - noteRest(Number.MAX_SAFE_INTEGER).length,
+    limit - head.length - end.length - noteAtEnd(Number.MAX_SAFE_INTEGER).length,
   );
   const parts = blocks.map((block, index) => cut(block, shares[index] ?? 0));
   const omitted = parts.reduce((sum, part) => sum + part.omitted, 0);
   return (
-    head + parts.map(({ text }) => text).join('') + (omitted === 0 ? '' : noteRest(omitted)) + end
+    head + parts.map(({ text }) => text).join('') + (omitted === 0 ? '' : noteAtEnd(omitted)) + end
   );
 }
 
@@ -88,17 +88,19 @@ function cut(block: Block, room: number): { readonly text: string; readonly omit
   const { lines } = block;
   const whole = fence(block, lines);
   if (whole.length <= room) return { text: whole, omitted: 0 };
-  const noteRest = (count: number): string => `  … ${counted(count, 'more line')}`;
-  let left = room - (whole.length - lines.join('\n').length) - noteRest(lines.length).length;
-  if (left < 0) return { text: '', omitted: lines.length };
+  const noteInFence = (count: number): string => `  … ${counted(count, 'more line')}`;
+  // The title, the fence and the note take their room first.
+  let roomForLines =
+    room - (whole.length - lines.join('\n').length) - noteInFence(lines.length).length;
+  if (roomForLines < 0) return { text: '', omitted: lines.length };
   const kept: string[] = [];
   for (const line of lines) {
-    left -= line.length + 1;
-    if (left < 0) break;
+    roomForLines -= line.length + 1;
+    if (roomForLines < 0) break;
     kept.push(line);
   }
   const omitted = lines.length - kept.length;
-  return { text: fence(block, [...kept, noteRest(omitted)]), omitted };
+  return { text: fence(block, [...kept, noteInFence(omitted)]), omitted };
 }
 
 /**
@@ -113,16 +115,17 @@ function shareRoom(lengths: readonly number[], room: number): readonly number[] 
   const [first = 0] = lengths;
   const reserved = first <= room / 4 ? first : 0;
   const laterSections = [...lengths.entries()].slice(1);
-  // The first step chooses the sections that get any room, and the second divides the room among them.
+  // Step 1 admits the sections that get any room. The first section is always admitted. The last two are tried next,
+  // and then the others in their order. Each takes its minimum from `free`.
   let free = room - Math.max(reserved, Math.min(first, minSectionLength));
-  // Each admitted section takes its minimum from `free`, the last two sections first.
   const admitted: [index: number, length: number][] = [];
   for (const [index, length] of [...laterSections.slice(-2), ...laterSections.slice(0, -2)]) {
     free -= Math.min(length, minSectionLength);
     if (free < 0) break;
     admitted.push([index, length]);
   }
-  // The smallest need is served first, so that what it leaves of its equal share goes to the larger ones.
+  // Step 2 divides the room. The smallest need is served first, so that what it leaves of its equal share goes to the
+  // larger ones. The first section needs nothing more if its whole length is `reserved`.
   const needs = [[0, first - reserved] as const, ...admitted].sort(
     ([, left], [, right]) => left - right,
   );

@@ -135,6 +135,7 @@ function publishInventory<Reader extends Audience>(
     names,
     hosts,
     isOrdinary,
+    // The sides on which something was hidden: in the variables just above, or in the tasks and files before.
     redactedSides: sideKeys.filter(
       (key) => redactedSides.includes(key) || comparison.redactedSides.includes(key),
     ),
@@ -191,6 +192,7 @@ function publishDoubt(doubt: Doubt): WordedDoubt {
     case 'left-out-source':
       return { ...doubt, reason: wordReason(doubt.reason) };
     case 'version-change': {
+      // `copy` describes the copy of the role or collection that the comparison has read.
       const { versions, copy } = doubt;
       const shown = 'version' in copy ? { ...copy, version: showVersion(copy.version) } : copy;
       return { ...doubt, versions: mapBoth(versions, showVersion), copy: shown };

@@ -117,8 +117,10 @@ function withSources(
 ): readonly SecretPath[] {
   const byTarget = groupedBy(flows, ({ target }) => target[0]);
   const secretsByJson = new Map(secrets.map((secret) => [JSON.stringify(secret), secret]));
-  // The loop also visits the secrets that it adds. `pathCounts` has the number of added paths for each variable.
+  // The number of added paths for each variable.
   const pathCounts = new Map<unknown, number>();
+  // The loop also visits the secrets that it adds. `traceBack` follows a secret through one flow into its variable:
+  // with `db: "{{ main }}"`, the secret `db.pass` has the origin `main.pass`.
   for (const secret of secretsByJson.values())
     for (const origin of (byTarget.get(secret.keys[0] ?? null) ?? []).flatMap((flow) =>
       traceBack(flow, secret),

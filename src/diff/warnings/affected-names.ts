@@ -90,6 +90,7 @@ function listSetNames(
   side: PlaySide,
   path: string,
 ): { readonly defined: readonly string[]; readonly keys: readonly string[] } {
+  // A file that ends in `.j2` or lies in `templates/` sets nothing. An INI inventory is read, but has no `root`.
   const file = isTemplate(side.project(), path) ? undefined : readEvaluatedFile(side, path);
   const withoutComments = file?.source.text.replaceAll(/^[ \t]*[#;].*/gm, '');
   return {

@@ -60,7 +60,7 @@ export function ofText(text: string): PossibleType {
   const flag = /^(?:(false|no|off)|true|yes|on)$/i.exec(text.trim());
   // Such as `a == b`, `a is defined` and `a | bool`, in a value that lacks its `{{ }}`.
   const isCode = /\w [=!]= \S|\w is (?:not )?defined\b|\| ?bool\b/.test(text);
-  const mistake = flag?.[1] === undefined ? isCode && 'expression' : 'false-word';
+  const mistake = flag?.[1] ? 'false-word' : isCode && 'expression';
   return { type: 'text', isTrue: text !== '', isFlag: flag !== null, ...(mistake && { mistake }) };
 }
 
@@ -72,6 +72,7 @@ export function lookInto(
   return limited(
     possibles.flatMap(({ type, at, from, mayLose }) => {
       const parts = type === 'undefined' ? [{ type }] : (at?.(key) ?? unknown);
+      // A part inherits `mayLose` from the whole value, and also `from` unless it has its own.
       return parts.map((part) => ({ from, ...part, ...(mayLose && { mayLose }) }));
     }),
   );

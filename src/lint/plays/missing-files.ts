@@ -93,6 +93,7 @@ function findNamedFile(task: Task): NamedFile | readonly NamedFile[] {
   const value = nodeAt(args, hasSrc ? 'src' : 'file');
   // The operand is the free form, as in `include_tasks: db.yml`.
   const name = textOf(value) ?? (hasSrc ? undefined : operand);
+  // The place of the argument. For a free form, it is the value of the module's key.
   const span = value ?? node.entries.find(({ key }) => key.endsWith(action))?.value ?? node;
   return name === undefined ? [] : { name, subfolder, span, owner: node };
 }
@@ -108,6 +109,8 @@ function report(project: Project, named: NamedFile): RuleFinding {
   const place = spanOfName(span, name);
   const misplaced = reportMisplaced(project, named, place);
   if (misplaced !== undefined) return misplaced;
+  // The suggestion comes from the folder of the first path at which the file may lie. The names in that folder are
+  // written as the task would write them: for `conf/ap.j2`, the file `app.j2` becomes `conf/app.j2`.
   const folder = dirname(listCandidates(project, named)[0] ?? '');
   const namesBeside = memo(namesByFolder(files), `${folder}\n${dirname(name)}`, () =>
     files.listNames(folder).map((entry) => join(dirname(name), entry)),

@@ -66,16 +66,19 @@ export function openProjectRules(
   const openInputsOf: ProjectRules['openInputs'] = ({ loaded, resolved }, merged) => {
     const inventory = merged ?? openTyped(files, loaded, { whole: resolved });
     for (const [path, file] of decrypted) memo(inventory.varsFiles, path, () => file);
+    // The first document is the inventory's own file.
     const includedFiles = loaded.workspace.documents.slice(1).map(({ source }) => source.path);
-    // For this inventory, the others of the project count as other environments. Its included files do not.
-    const hasOthers = inventories.length > 1 || includedFiles.length > 0;
-    const use = hasOthers ? project.use.narrowTo(inventory.path, includedFiles) : project.use;
+    // `narrowTo` makes the project's other inventories count as other environments, but not the files that this
+    // inventory includes.
+    const needsNarrowing = inventories.length > 1 || includedFiles.length > 0;
+    const use = needsNarrowing ? project.use.narrowTo(inventory.path, includedFiles) : project.use;
     // Several inventories share a project, but each adds its own services to it as plays.
     const services = listServices(inventory);
     const projectWithServices = withServices(use.project, services);
     return openInputs(inventory, inventory.select(everything).value, {
       ...project,
       use: { ...use, project: projectWithServices },
+      // Without `--playbook`, `named` and `use.project` are one object, and they stay one.
       named:
         project.named === use.project ? projectWithServices : withServices(project.named, services),
     });

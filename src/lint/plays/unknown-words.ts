@@ -43,7 +43,8 @@ function checkTask(vocabulary: Vocabulary, list: TaskList, task: Task): readonly
   const { project } = vocabulary;
   const [moduleEntry, secondModule] = task.node.entries.filter(({ key }) => !isTaskKeyword(key));
   const call = readCall(task.node);
-  // `refused-files.ts` reports a task with two modules, and `include`.
+  // `refused-files.ts` reports a task with two modules, and `include`. A module that is no plain name, as in
+  // `action: "{{ manager }}"`, cannot be looked up.
   if (secondModule !== undefined || call.module === 'include' || !/^[\w.]+$/.test(call.module))
     return [];
   const entries = listArguments(task);
@@ -93,7 +94,8 @@ function locateWord(wrong: WrongWord, name: Span, entries: ReadonlyMap<string, E
  * `path=/srv state=folder`, the lead `state=` finds the word `folder`.
  */
 function narrow(span: Span, lead: string, word: string, tail = ''): Span {
-  // The match must start after a blank or a quote. Both become spaces, and one is put in front.
+  // The match must start the text, or follow a blank or a quote. So these become spaces, and a space is put in front
+  // of the text. That shifts it by one: the `index` of the space in `spaced` is that of `lead` in the span.
   const spaced = ` ${textAt(span).replaceAll(/[\s"']/g, ' ')}`;
   const index = spaced.indexOf(` ${lead}${word}${tail}`);
   const start = span.start + index + lead.length;

@@ -33,8 +33,8 @@ export function typedOverrideChecker(
   hosts: readonly string[],
 ): (value: UnusedValue) => readonly Foldable[] | undefined {
   const listsLocalhost = hosts.some((host) => controllerNames.has(host));
-  // The values that excerpts must hide. All findings share one list, because a joined finding keeps only that of the
-  // first.
+  // The values that excerpts must hide. All findings share this one list, because findings may be joined later, and
+  // the result keeps only the `secrets` of the first finding.
   const hidden: Span[] = [];
   return (value) => {
     const { layer, entry, replacements } = value;
@@ -44,14 +44,17 @@ export function typedOverrideChecker(
     const winners = replacements.flatMap(
       (list) => list.findLast((high) => isTypedLayer(high.layer)) ?? [],
     );
-    // Whether a value is set for a group that contains the file's group (`owner`), and so for any host that is added.
-    const isAsWide = ({ layer: { name } }: Setting): boolean =>
+    // Whether an overriding value is set for a group that contains the file's group (`owner`). It then also applies
+    // to any host that joins the file's group later.
+    const coversOwner = ({ layer: { name } }: Setting): boolean =>
       name !== undefined && context.groups.contains(name, layer.owner);
-    const winner = winners.find(isAsWide) ?? winners[0];
+    const winner = winners.find(coversOwner) ?? winners[0];
     // The typed inventory must override the value on every host, and nowhere with an equal one.
     if (winner === undefined || winners.length < replacements.length) return undefined;
     if (winners.some((high) => isSameData(high.entry.value, entry.value))) return undefined;
-    const isLostForNewHosts = isAsWide(winner) || replacements.every((list) => list.some(isAsWide));
+    // The covering value need not be the winner: a value of `all` may lie between this one and those of single hosts.
+    const isLostForNewHosts =
+      coversOwner(winner) || replacements.every((list) => list.some(coversOwner));
     const user = isAliased(value) ? 'an alias' : findOtherUser(layer, context, listsLocalhost);
     const verdict =
       user === undefined

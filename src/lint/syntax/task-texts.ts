@@ -70,8 +70,8 @@ const skippedKeys: ReadonlySet<string> = new Set([
 export function listTaskTexts(project: Project): TaskTexts {
   const texts: JinjaText[] = [];
   const variables: LoadedVariable[] = [];
-  // The base names of the `src` of all tasks, for `listRendered`. It reads them only when something asks whether a text
-  // is reached, and the set is complete by then.
+  // The base names of the `src` of all tasks. `listRendered` gets this set while it is still being filled, but reads it
+  // only later, when a rule asks whether a text is reached.
   const fixedSources = new Set<string>();
   // A scope is a role in a play, or the play's own tasks. Scopes with the same files are read once.
   for (const sameScopes of groupedBy(listScopes(project), keyOfFiles).values()) {
@@ -126,12 +126,13 @@ const listWritten = oncePerObject((owner: MapNode) =>
   owner.entries.flatMap(({ key, value }) => {
     if (skippedKeys.has(key)) return [];
     if (conditionKeys.has(key)) return listInConditions(value, nowhere);
-    // Ansible removes the backslashes in `msg="{{ a | default(\"b\") }}"` before Jinja sees them.
+    // Ansible removes the backslashes in `msg="{{ a | default(\"b\") }}"` before Jinja sees them. So the written text
+    // is not the one that Jinja parses, and is not checked.
     if (value.kind === 'string' && value.value.includes('=') && /\\["']/.test(value.value))
       return [];
     const variable = shortPluginName(key) === 'debug' ? findDebugVariable(value) : undefined;
     if (variable !== undefined) return listInConditions(variable, nowhere);
-    // The `that` of `assert` has conditions, which the callers list.
+    // `keys` lead to a text, as in `['assert', 'that']`. The texts in `that` are conditions, which the callers list.
     return listValueTexts({ key, value }, nowhere).filter(({ keys = [] }) => keys[1] !== 'that');
   }),
 );

@@ -49,8 +49,9 @@ export function describeChange(
     return withoutLines('fails', [
       `${formatLocation(content.span ?? current.span)}: ${describeSourceFault(content)}`,
     ]);
-  // A failure has `withHoles` if it is only due to undefined names. Had the new side no undefined name beyond those of
-  // the old side, `pairFiles` would have turned these names into holes, and neither side would fail here.
+  // A failure has `withHoles` if it is only due to undefined names. If the new side lacks only names that the old side
+  // lacked too, `pairFiles` has already turned those names into holes, and neither side fails. So two such failures
+  // mean that the new side lacks a further name.
   if ([old?.content, content].every((version) => version?.kind === 'fails' && version.withHoles))
     return withoutLines('fails', ['it now reads another name that is not defined']);
   if (old === undefined) return withoutLines('added', describeSize(content));
@@ -120,8 +121,8 @@ const aspectsByContents = oncePerObject((_tools: Tools) =>
 );
 
 /**
- * The result is cached, since many hosts may have the same pair of contents. A hidden content bypasses the cache,
- * whose key lacks the destination.
+ * The result is cached by the pair of contents, which many hosts may share. Whether a content is hidden depends on its
+ * task and its destination, which are not in that key. So a hidden content bypasses the cache.
  */
 export function compareContents(writes: Both<FileWrite>, tools: Tools): Aspect | undefined {
   const { old, new: current } = writes;

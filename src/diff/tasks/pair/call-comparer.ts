@@ -30,7 +30,7 @@ import { isOnBothSides } from '../../inventory/pair-lists.js';
 
 export interface CallComparer {
   readonly digests: Digests;
-  /** Gives a short text that is equal for equal calls. `digests` does the same for their parts. */
+  /** Gives a *digest*: a short text that is equal for equal calls. `digests` gives those of the parts of a call. */
   readonly digestOf: (call: Call) => string;
   /** False if a side lacks the call. */
   readonly isSame: (calls: Both<Call | undefined>) => boolean;
@@ -42,9 +42,9 @@ export interface CallComparer {
 
 export function createComparer(
   { digests, isEdited }: Pick<CallComparer, 'digests' | 'isEdited'>,
-  resolve: Alignment['resolve'],
+  keyOfHandlers: Alignment['resolve'],
 ): CallComparer {
-  const handlersOf = ({ step, notifies }: Call): string => resolve(step, notifies);
+  const handlersOf = ({ step, notifies }: Call): string => keyOfHandlers(step, notifies);
   const digestOf = oncePerObject((call: Call) => {
     const parts = Object.values(partsOfCall(call)).map((entries) =>
       digestArgument(digests, { kind: 'map', entries }),

@@ -72,6 +72,7 @@ export function openLoneCalls(
     const { step } = call;
     const editedCondition = findEditedCondition(playbook, step, key, host);
     const otherSide = bySide[otherOf(key)];
+    // The role that the call is in. A placeholder has the name of the role or file that could not be read.
     const role = call.gap?.name ?? step.use?.role.name;
     const isRoleOnOtherSide = role !== undefined && otherSide.roles().has(role);
     // The old side lacks a role that the new side has. The role's tasks are shown as added, so the call that stood for
@@ -113,8 +114,8 @@ function liesInUnread({ kind, name, span: { source } }: Gap, step: Step): boolea
 }
 
 /**
- * Maps each task to a call that the other side makes there. The first one is taken, unless a pair brings its own
- * `fellow`.
+ * Maps each task to a call that the other side makes there. That call is the other half of a pair, or the `fellow` of a
+ * pair that has only one half. The first call that is found stays, but a pair with a `fellow` replaces it.
  */
 function indexFellows(pairs: readonly CallPair[]): ReadonlyMap<Step, Call> {
   const fellows = new Map<Step, Call>();
