@@ -76,7 +76,7 @@ function findEmpty(node: Node, shapes: Shapes | undefined): Finding[] {
     return node.items.flatMap((item) => findEmpty(item, shapes['*']?.children));
   return entriesOf(node).flatMap((entry) => {
     const shape = Object.hasOwn(shapes, entry.key) ? shapes[entry.key] : shapes['*'];
-    // Content from a merge key is checked where it is written.
+    // An entry that starts before its map comes from a merge key (`<<`), and is checked where it is written.
     if (shape === undefined || entry.start < node.start) return [];
     return shape.canBeEmpty && isEmpty(entry.value)
       ? findingOf(entry)
@@ -96,6 +96,9 @@ function isEmpty(node: Node): boolean {
 function findingOf(entry: Entry): Finding {
   const { text } = entry.source;
   const nextLine = lineAt(text, skipWhitespace(text, endOfLine(text, entry.end)));
+  // Nothing is written after the key, and the next line is a comment that is indented like its content:
+  //     vars:
+  //       # port: 80
   const isCommentedOut =
     entry.value.start === entry.value.end &&
     isCommentLine(nextLine) &&

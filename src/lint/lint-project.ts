@@ -30,9 +30,11 @@ export function lintOrdinary(
   sources: readonly string[],
   choice: PlaybookChoice,
 ): readonly Diagnostic[] {
+  // After an error in loading the inventory, no rule runs.
   if (!inventory.isSound) return sortDiagnostics(inventory, diagnostics);
   const { files } = inventory;
   const inputs = openInputs(inventory, resolved, openLintedProject(files, sources, choice));
+  // `runRules` reports the unread sources itself, some as hints, so their errors are not passed on.
   const unread = new Set(inventory.unreadSources);
   const warnings = diagnostics.filter((diagnostic) => !unread.has(diagnostic));
   return sortDiagnostics(inventory, run(files, inputs, warnings));
@@ -58,12 +60,14 @@ export function lintLoneRoles(
 ): readonly Diagnostic[] {
   const [folder] = roles;
   if (folder === undefined) return [];
-  const here = openLintedProject(files, [runFolder(files.system)], choice).use.project;
-  if (addPlaysForRoles(here, roles) === here) return [];
+  const workingProject = openLintedProject(files, [runFolder(files.system)], choice).use.project;
+  // `addPlaysForRoles` returns the same project if no play needs to be added.
+  if (addPlaysForRoles(workingProject, roles) === workingProject) return [];
   // The roles may belong to another project than the working directory.
   const linted = openLintedProject(files, [folder], choice);
   const project = addPlaysForRoles(linted.use.project, roles);
   const withRolePlays = { ...linted, use: { ...linted.use, project }, named: project };
+  // A warning becomes a hint if a real caller of the role may supply what is missing, such as a variable.
   return runWithoutHosts(files, folder, withRolePlays).map((finding) =>
     recordOf(finding.code).dependsOnCaller && finding.severity === 'warning'
       ? asHint(finding)

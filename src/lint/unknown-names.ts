@@ -24,12 +24,14 @@ import { entriesOf } from '../formats/yaml/look-up.js';
 export function findUnknownNames(linted: Linted): RuleFinding[] {
   const { ansible } = inventoryOf(linted);
   const { loaded, diagnostics, silencing } = linted.resolution;
+  // A file that could not be read may define any name.
   if (!loaded.workspace.complete) return [];
   const expressions = [
     ...[...ansible.compose, ...ansible.groups].map(({ expression }) => expression),
     ...ansible.keyedGroups.map(({ key }) => key),
   ];
-  // `validate` already reports a variable that makes an expression fail.
+  // `validate` already reports a variable that makes an expression fail, and `explainedBy` then hides our finding at
+  // the same place. `unfiltered` also has the warnings of `validate` that an ignore comment silences.
   const reported = groupedBy(silencing?.unfiltered ?? diagnostics, ({ span }) =>
     linted.locationKey(span),
   );
@@ -49,9 +51,8 @@ export function unknownNamesIn(expression: Spanned<string>, linted: Linted): Dia
     if (names === undefined || names.has(name)) return [];
     // Keyed groups are named after values, so they are accepted but never suggested.
     if (kind === 'group' && linted.resolution.resolved.groups.has(name)) return [];
-    const help = unknownNameHelp(name, names, asWord);
     return diagnostic('lint/unknown-name', span, `unknown ${kind} \`${name}\` in comparison`, {
-      help,
+      help: unknownNameHelp(name, names, asWord),
     });
   });
   return [...strings, ...(hasHosts(linted) ? unknownVariablesIn(expression, linted) : [])];
@@ -66,6 +67,7 @@ function unknownVariablesIn(expression: Spanned<string>, linted: Linted): Diagno
   const reads = listReadsOfText({ ...expression, form: 'expression' });
   const isGuarded = reads.some(({ guard }) => expectsUnset(guard));
   return reads.flatMap(({ name, span }) => {
+    // Ansible provides `vars` and the names with `ansible_`, and this tool those with `definitionPrefix`.
     if (
       variables.has(name) ||
       /^(?:ansible_|vars$)/.test(name) ||

@@ -60,6 +60,7 @@ export async function askVariable(
     (at !== 'readers' || look.reads !== undefined) &&
     findTemplate(look.origin.whole, keys, question) !== undefined;
   if (!evaluates || !looks.some(needsEvaluation)) return toAnswers(looks);
+  // With `skipsPlays`, `withTasks` does not look at the plays itself. Only the starts need that.
   const options = { ...question, skipsPlays: at !== 'starts' };
   return await withTasks(subject, options, (_listTasks, opener) => {
     // `withTasks` calls this function again whenever it has decrypted a file. That file may change what the starts of
@@ -171,6 +172,7 @@ export function toAnswers(
       reads: place ? reads.map((read) => ({ ...read, place, result })) : [],
       isUsed,
     }));
+    // Consecutive looks of one host may give the same answer, which then lists the host once.
     if (hosts.at(-1) !== look.host.host.name) hosts.push(look.host.host.name);
   }
   return [...answers.values()];

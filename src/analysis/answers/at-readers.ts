@@ -78,18 +78,19 @@ function lookInPlay(
   const placesWinningAtReaders = new Set(
     valuesOfReaders.flat().flatMap(({ winners }) => winners.map(({ span }) => keyOfSpan(span))),
   );
-  // Whether neither a possible value nor any of its keys is the certain value at some reader.
-  const isUnseen = ({ span, value }: PossibleValue): boolean =>
+  // True if no reader certainly gets this possible value, either as a whole or in one of its keys.
+  const isUnseenByReaders = ({ span, value }: PossibleValue): boolean =>
     ![span, ...entriesOf(value).map((entry) => entry.value)].some((place) =>
       placesWinningAtReaders.has(keyOfSpan(place)),
     );
   // The start of a play or role does not list a value as possible if the look of a reader shows it as certain.
   const lookWithoutRepeats = (step: Step): Look =>
-    step.task ? lookAt(step) : keepPossible(lookAt(step), isUnseen);
+    step.task ? lookAt(step) : keepPossible(lookAt(step), isUnseenByReaders);
 
   const atStart = lookAt(start);
   const looks: Look[] = [];
   // If a reader sees the value that the play starts with, the play as a whole is named as a place of that value.
+  // This look shows only the certain value, and none of the possible ones.
   if (valuesOfReaders.map(keyOfLeaves).includes(keyOfLeaves(atStart.origin.leaves)))
     looks.push(keepPossible(atStart, () => false));
   // With `showsStart`, the start is shown with the answer that `get` gives. A reader outside roles shows the same, so
@@ -112,12 +113,17 @@ function splitIntoTasks(
   { host: { host }, uncertainty: { values } }: Look,
   step: Step,
 ): readonly Step[] {
+  // `isLoading` marks what Ansible evaluates before any task, such as `hosts`. `values` are the possible values, and
+  // without any, all tasks see the same.
   if (step.task || step.isLoading || values.length === 0) return [step];
   const role = step.use?.role.path;
+  // A play is split only if a task outside its roles acts on the host. `listOutside` gives those tasks and the end of
+  // the play.
   if (role === undefined)
     return listWorkOutside(step.run, host.name).length > 0
       ? listOutside(step.run, host.name)
       : [step];
+  // A role is split only if one of its own files sets a possible value.
   const isSetInRole = values.some(({ span }) => isWithin(role, span.source.path));
   const tasks = isSetInRole ? listInRole(step, host.name) : [];
   return tasks.length > 0 ? tasks : [step];

@@ -63,10 +63,10 @@ export function mergeNamed(system: System, expansions: readonly Expansion[]): re
     return { ...member, ...ordinaryMember(system, environment, member.isBesideTyped) };
   };
   return expansions.flatMap((operand) => {
-    // A named source that is not the first of its group gets no group, and is dropped. Any other operand stands alone.
-    const group =
-      groupByFirst.get(operand) ?? (isNamedSource(operand) ? undefined : new Set([operand]));
-    if (group === undefined || addedToAll.has(operand)) return [];
+    const isMergedIntoEarlier = isNamedSource(operand) && !groupByFirst.has(operand);
+    if (isMergedIntoEarlier || addedToAll.has(operand)) return [];
+    // A typed inventory or a folder that was searched is a group by itself.
+    const group = groupByFirst.get(operand) ?? new Set([operand]);
     const members = operand.members.map((member) =>
       member.path ? member : withAllSources(member, group),
     );

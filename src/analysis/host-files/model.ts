@@ -180,7 +180,8 @@ export function createInputTest(test: (input: Input) => boolean): (inputs: Input
     const parents = new Map<Inputs, Inputs | undefined>([[inputs, undefined]]);
     const isKnownMatch = (part: Inputs[number]): boolean =>
       'kind' in part ? test(part) : answers.get(part) === true;
-    // A search by breadth: the loop also visits the lists that it adds. A match is cached for all lists around it.
+    // A search by breadth: the loop also visits the lists that it adds to `parents`. It skips the parts of a list that
+    // is cached as having no match. A match is cached for its list, and for each list around that.
     for (const list of parents.keys())
       for (const part of answers.get(list) === false ? [] : list) {
         if (isKnownMatch(part)) {
@@ -190,10 +191,11 @@ export function createInputTest(test: (input: Input) => boolean): (inputs: Input
         }
         if (!('kind' in part) && !parents.has(part)) parents.set(part, list);
       }
-    // Nothing has matched. That is cached for each long list, and for a sample of the short ones.
-    let index = 0;
+    // Nothing has matched. That is cached for each long list, for a sample of the short ones, and for `inputs` itself
+    // if the search has gone through many lists.
+    let shortListCount = 0;
     for (const list of parents.keys())
-      if (list.length > 8 || ++index % shortListsPerAnswer === 0) answers.set(list, false);
+      if (list.length > 8 || ++shortListCount % shortListsPerAnswer === 0) answers.set(list, false);
     if (parents.size > shortListsPerAnswer) answers.set(inputs, false);
     return false;
   };

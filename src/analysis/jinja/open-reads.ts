@@ -89,10 +89,11 @@ function listReadsOfLookup(
   // The inner call of `lookup('vars', *q('varnames', …))` says which names these are.
   const allTerms = starred && findLookup(starred) !== 'varnames' ? [...terms, starred] : terms;
   return allTerms.flatMap((node): readonly OpenRead[] => {
-    // The terms of `lookup('vars', …)` are names. A plain string spells out its name, and is no open read. `'{{'` makes
-    // any other expression count as computed.
-    if (variables === 'named')
-      return isTemplated(stringOf(node) ?? '{{') ? [readByKey(node, 'key')] : [];
+    // The terms of `lookup('vars', …)` are names. A plain string spells out its name, and is no open read.
+    if (variables === 'named') {
+      const literal = stringOf(node);
+      return literal === undefined || isTemplated(literal) ? [readByKey(node, 'key')] : [];
+    }
     // Otherwise the terms are regular expressions, as in `q('varnames', '^db_')`.
     return patternsOfRegex(patternOfNode(node)).map((pattern) => ({
       node,

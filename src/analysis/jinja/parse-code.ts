@@ -57,6 +57,7 @@ export function parseCode({ part, value, form, options }: JinjaCode): SyntaxChec
 
 /** Where a node of a parsed text starts and ends in its whole value. */
 export function rangeOfNode(code: JinjaCode, { start, end }: TextRange): TextRange {
+  // The offsets in the tree leave out a `#jinja2:` header, and the text before `part`.
   const shift = parseCode(code).headerLength + (code.part?.offset ?? 0);
   return { start: start + shift, end: end + shift };
 }
@@ -72,6 +73,7 @@ export function spanOfNode(
 ): Span {
   const { start, end } = rangeOfNode(code, node);
   const written = code.value.slice(start, end);
+  // An attribute is the last part of its node, so in `port_map.port` the word is searched from the end.
   const offset = node.type === 'attribute' ? written.lastIndexOf(word) : written.indexOf(word);
   return wordSpan(
     code,
@@ -92,8 +94,9 @@ export function collectFromExpressions<T>(
 }
 
 /**
- * Before 2.19, Ansible first renders the templates in a condition, and then evaluates the result. This gives the second of
- * these texts: `{{ a }} > b` becomes `1111111 > b`, in which digits keep the offsets.
+ * Before 2.19, Ansible first renders the templates in a condition, and then evaluates the result. This imitates that
+ * result, so that it can be parsed: `{{ a }} > b` becomes `1111111 > b`. Each template, with any word that touches it,
+ * becomes a number of the same length, which keeps the offsets.
  */
 export function maskTemplates(condition: string): string {
   return condition.replaceAll(/(?<!\w)\w*\{[{%][^]{0,1000}?[}%]\}\w*/g, (template) =>

@@ -122,13 +122,16 @@ function findLackingHosts(catalog: Catalog, step: Step): ReadonlyMap<string, str
   const lackedBy = catalog.interpreter.sharing.share((host) =>
     listLackedNames(catalog, step, host),
   );
-  const results = new Set<ReadonlySet<string>>();
-  const hosts = new Map<string, string>();
+  // Hosts that share an evaluation get the same set, so the number of these sets is that of the evaluations.
+  const evaluations = new Set<ReadonlySet<string>>();
+  const firstHostByName = new Map<string, string>();
+  // A step without a task evaluates the `hosts` of its play, which needs no real host.
   for (const host of step.task ? listHosts(step.run) : [otherHost]) {
+    // Undefined if the host skips the task.
     const lacked = lackedBy(host);
-    if (lacked === undefined || results.has(lacked)) continue;
-    for (const name of lacked) memo(hosts, name, () => host);
-    if (results.add(lacked).size >= maxHosts) break;
+    if (lacked === undefined || evaluations.has(lacked)) continue;
+    for (const name of lacked) memo(firstHostByName, name, () => host);
+    if (evaluations.add(lacked).size >= maxHosts) break;
   }
-  return hosts;
+  return firstHostByName;
 }

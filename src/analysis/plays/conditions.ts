@@ -40,7 +40,8 @@ export function withKeywords(outer: Scope, node: Node): Scope {
   if (node.kind !== 'map') return outer;
   const when = itemsAt(node, 'when');
   const scope = { ...outer, keywords: [...outer.keywords, node] };
-  // A tag such as `never`, or a `failed_when`, adds a condition without a test, which only may hold.
+  // `isOptional` is true for a `failed_when` (`maySetNothing`) and for a tag such as `never`. Either adds a condition
+  // that is always a doubt. That of a tag has the reason `tags`, so that `findDoubts` can leave it to the command line.
   const tagged = isOptional(node)
     ? withCondition(scope, maySetNothing(node) ? {} : { reason: 'tags' })
     : scope;

@@ -76,10 +76,10 @@ export function findRefusal(
   const tags = given.length === 0 ? ['untagged'] : given;
   const isTagged = tags.some((tag) => tag !== 'untagged');
   const isNamedIn = (names: readonly string[]): boolean => tags.some((tag) => names.includes(tag));
-  const isImplied = wanted.includes('all') || (isTagged && wanted.includes('tagged'));
-  // A task runs if it has `always` or a wanted tag. `all` and `tagged` imply it too, unless it has `never`.
-  if (!tags.includes('always') && !isNamedIn(wanted) && (!isImplied || tags.includes('never')))
-    return '--tags';
+  // `--tags all` and `--tags tagged` select a task without naming one of its tags, unless the task has `never`.
+  const isImplied =
+    (wanted.includes('all') || (isTagged && wanted.includes('tagged'))) && !tags.includes('never');
+  if (!tags.includes('always') && !isNamedIn(wanted) && !isImplied) return '--tags';
   // `--skip-tags all` spares a task with `always`, unless that tag is skipped too.
   const isSkipped = skipTags.includes('all')
     ? !tags.includes('always') || skipTags.includes('always')

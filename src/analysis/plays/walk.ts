@@ -170,6 +170,7 @@ function enterFile(walk: Walk, parent: Step, scope: Scope, path: string): void {
   const quietPaths = listQuietFiles(parent.run.interpreter, path, parent.use?.role.path);
   const runFile = (inner: Walk): void => {
     const { root, gap } = parseTasks(step, path);
+    // A postponed file is parsed apart from the run, and adds no gap to it.
     if (quietPaths === undefined) noteGap(step, gap);
     if (root !== undefined) runTasks(inner, step, scope, readTasks(root));
   };
@@ -240,8 +241,9 @@ function enterRole(walk: Walk, parent: Step, outer: Scope, use: RoleUse): void {
   // Only an entry of `roles` or `dependencies` lacks `args`. The caller has dealt with the keywords of an include or
   // import.
   const inherited = use.args === undefined ? withKeywords(outer, use.node) : outer;
-  const isUnconditional = hasOnlyIncludes(run, inherited);
-  const isForAllHosts = isUnconditional && isReachedByAll(inherited);
+  // Whether each host that enters the includes around the role runs it, and whether all hosts of the play enter those.
+  const onlyIncludesDecide = hasOnlyIncludes(run, inherited);
+  const isForAllHosts = onlyIncludesDecide && isReachedByAll(inherited);
   // `yes`, `no` or `may`, and undefined if a limit is hit.
   const runsTasksHere = walk.isFull() ? undefined : walk.runsAgain(parent, use, isForAllHosts);
   if (runsTasksHere === undefined) {
@@ -271,8 +273,13 @@ function enterRole(walk: Walk, parent: Step, outer: Scope, use: RoleUse): void {
   const { mayHaveLeftRole } = run;
   let taskScope = scope;
   if (runsTasksHere === 'may') {
-    // Each of the two adds a condition, from what `noteRun` or `noteEntry` below has recorded at the earlier uses.
-    taskScope = unlessRun(parent, isUnconditional ? unlessEntered(parent, scope, use) : scope, use);
+    // `unlessRun` adds the condition that the host has not run the role yet, and `unlessEntered` that it has not come
+    // to it yet. They go by what `noteRun` and `noteEntry` below have recorded at the earlier uses.
+    taskScope = unlessRun(
+      parent,
+      onlyIncludesDecide ? unlessEntered(parent, scope, use) : scope,
+      use,
+    );
     noteRepeat(step, taskScope);
   }
   for (const path of findRoleFiles(project.files, use.role, 'tasks', use.args))
@@ -282,13 +289,13 @@ function enterRole(walk: Walk, parent: Step, outer: Scope, use: RoleUse): void {
   // Later entries of the role need to know which hosts have run it. If the run serves to list the tasks of hosts
   // (`takesVisible`), `noteRun` evaluates the tasks for that. The cheaper `noteEntry` only records who gets here.
   if (run.interpreter.takesVisible) noteRun(step, use);
-  else if (isUnconditional) noteEntry(step, use);
+  else if (onlyIncludesDecide) noteEntry(step, use);
 }
 
 /** Whether nothing but the includes around a role can keep a host of the play from its tasks. */
 function hasOnlyIncludes(run: PlayRun, { conditions, keywords }: Scope): boolean {
   return (
-    // The first condition is the play, and only that of an include has `isOnlyWay`.
+    // The first condition and keywords are those of the play. Only the condition of an include has `isOnlyWay`.
     conditions.slice(1).every(({ isOnlyWay }) => isOnlyWay !== undefined) &&
     !run.mayHaveLeftRole &&
     selectsAllTags(run) &&

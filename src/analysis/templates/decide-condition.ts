@@ -36,11 +36,11 @@ export function decideCondition(
   if (condition.kind === 'bool' && !isSensitive(condition)) return condition.value;
   const parsed = parseWhen(condition);
   if (parsed === undefined) return undefined;
-  // A text that `{{ }}` gives is evaluated once more, so only a boolean counts there.
+  // If `when: "{{ check }}"` gives a text, Ansible evaluates that text as a condition, so only a boolean counts here.
   if (isTemplate(condition) || ignoresErrors) return test(parsed);
   const decide = (node: ExpressionNode): boolean | undefined => {
     if (node.type === 'unary' && node.operator === 'not') return invert(decide(node.operand));
-    // The negation of any value is a boolean.
+    // `test` accepts only booleans. `not users` is one even if `users` is a list, so the negation is tested and undone.
     const whole = invert(test(negationOf(parsed, node)));
     if (whole !== undefined || node.type !== 'logic') return whole;
     // One true operand decides an `or`, and one false operand an `and`.
@@ -69,6 +69,7 @@ function invert(result: boolean | undefined): boolean | undefined {
 export const parseWhen = /* @__PURE__ */ oncePerObject(
   (condition: Node): Expression | undefined => {
     if (condition.kind !== 'string' || isSensitive(condition)) return undefined;
+    // `{{ a > b }}` gives `a > b`. The parser reads only whole templates, so the code is put into a `set` statement.
     const code = condition.value.replace(/^\s*\{\{([^{}]*)\}\}\s*$/, '$1');
     const text = `{% set _ = ${code} %}`;
     const parsed = holdsTemplate(code) ? undefined : parseVariable(text);
@@ -79,7 +80,7 @@ export const parseWhen = /* @__PURE__ */ oncePerObject(
 
 /**
  * Whether a condition may tell the number `80` from the text `'80'`. That matters up to ansible-core 2.18, where a
- * template gives the text.
+ * template gives the text. `port == 80` may, while `port | int == 80` and `port is defined` do not.
  */
 function dependsOnTypes(node: ExpressionNode): boolean {
   if (node.type === 'filter' || node.type === 'test')
@@ -88,7 +89,10 @@ function dependsOnTypes(node: ExpressionNode): boolean {
   return isOperator ? partsOf(node).some(dependsOnTypes) : node.type !== 'constant';
 }
 
-/** Whether a real run may decide a condition otherwise, if a note is on the order of a group or on an older Ansible. */
+/**
+ * Whether a real run may decide a condition otherwise because of a `note`, which is a caveat on the evaluated result.
+ * Two kinds of notes count: that the hosts of a group may have another order, and that an older Ansible differs.
+ */
 export function mayChangeOutcome(note: ResultNote, condition: ExpressionNode): boolean {
   const group = findUnorderedGroup(note);
   if (group !== undefined) return dependsOnGroupOrder(condition, group);

@@ -142,8 +142,8 @@ function readPath(
   [name = '', ...keys]: readonly string[],
 ): Read {
   const path: (string | number)[] = [name];
-  // A fact that the user has given wins. For a magic name, such as `inventory_hostname`, Ansible's value hides the
-  // host's variable.
+  // The first of these that exists counts: a fact that the user has given, the host's variable, and Ansible's own
+  // (*magic*) value. For a magic name, such as `inventory_hostname`, the host's variable is passed over.
   const isMagicName = isMagic(scope, name);
   const magic =
     findValueInRun(scope, name) ??
@@ -151,7 +151,8 @@ function readPath(
   let node =
     scope.variables.facts?.get(name) ?? (isMagicName ? undefined : scope.variables.get(name));
   if (node === undefined) {
-    // Ansible supplies a text or a list. Otherwise, an obstacle says why only a run has a value, or there is none.
+    // `value` is a text or list that Ansible supplies, an `Obstacle` that says why only a run has a value, or undefined
+    // for a name that is not defined.
     const value = magic ?? describeUnset(scope, name);
     const isObstacle = typeof value === 'object' && 'kind' in value;
     return value === undefined || isObstacle

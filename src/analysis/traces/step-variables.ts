@@ -99,6 +99,7 @@ export function variablesAtStep(
       // If an earlier task may have changed `groups`, it is unknown anyway. So it needs a note only if the step is the
       // start of a play or role that has such a task.
       if (name === 'groups') return hasJoinsWithin(step) ? listNotes(name) : [];
+      // A partly known value is certainly the one that the task has set, so it needs no note on other setters.
       return findPartlyKnown(layersOf(name), name) ? [] : listNotes(name);
     },
   };

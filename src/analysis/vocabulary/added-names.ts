@@ -42,7 +42,7 @@ function listAdded(project: Project, kind: NameKind): ReadonlySet<string> | unde
     .filter((path) => path.endsWith('.py'))
     .map((path) => project.files.readIf(path));
   if (sources.includes(undefined)) return undefined;
-  // A plugin names a filter in quotes, as a function, or as an argument of `dict`.
+  // Matches `to_ini` in each way in which a plugin may name a filter: `'to_ini'`, `def to_ini` and `dict(to_ini=…)`.
   const definitions = /(?<=["'])\w+(?=["'])|(?<=def )\w+|\b\w+(?==)/g;
   return new Set(sources.flatMap((source) => source?.text.match(definitions) ?? []));
 }
@@ -55,6 +55,7 @@ function nameModule(path: string): string {
 function listPluginFiles(project: Project, type: PluginType): readonly string[] {
   const { files, root } = project;
   const name = nameFolder(type);
+  // Ansible looks for plugins in each role and beside each playbook.
   const homes = [
     ...listRoles(project).installed.map(({ path }) => path),
     ...project.plays.map(({ folder }) => folder.path),
@@ -64,12 +65,15 @@ function listPluginFiles(project: Project, type: PluginType): readonly string[] 
     ...listConfigured(project, type),
   ]);
   // A script may set the search path before it starts Ansible, so each folder of the project with such a name counts.
-  const marks = [name, join('plugins', type), join('plugins', `${type}s`)].map(
+  // For filters, these are `/filter_plugins/`, `/plugins/filter/` and `/plugins/filters/`.
+  const folderNames = [name, join('plugins', type), join('plugins', `${type}s`)].map(
     (folder) => sep + folder + sep,
   );
   const inProject = walkProject(files.all, root).files.filter((path) => {
     const inner = path.slice(root.length);
-    return marks.some((mark) => inner.includes(mark)) && !inner.includes('ansible_collections');
+    return (
+      folderNames.some((folder) => inner.includes(folder)) && !inner.includes('ansible_collections')
+    );
   });
   const inFolders = [...folders].flatMap((folder) =>
     files.admits(folder) ? files.listFiles(folder) : listVisible(files.system, folder),
@@ -105,6 +109,7 @@ export function hasModule(
   if (isBuiltinCollection(collection)) return false;
   const home = findCollection(files.system, folder, collection);
   if (home === undefined) return undefined;
+  // `meta/runtime.yml` has a module as a key if the collection redirects that name.
   const isRouted = (text: string): boolean => text.includes(` ${name}:`);
   return (
     pluginTypes.module.some((type) =>

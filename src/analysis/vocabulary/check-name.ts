@@ -65,11 +65,14 @@ function judge(core: CoreWords, kind: NameKind, word: string): WrongName | undef
   const otherKind = otherKinds[kind];
   const isOfOtherKind = otherKind !== undefined && core.names(otherKind).has(name);
   const history = findHistory(kind, name);
+  // The name is real, but of the other kind or of another version. It is then no typo, and gets no suggestion.
+  const existsElsewhere = isOfOtherKind || history !== undefined;
   // A twin is a name that is one edit away.
   const twin = [...names].find((candidate) => areTwins(name, candidate));
-  const isLikelyMistake = isOfOtherKind || history !== undefined || twin !== undefined;
+  const isLikelyMistake = existsElsewhere || twin !== undefined;
   if (isShort && name.length < minLength) return undefined;
-  // A plugin may provide a short name, and a version outside our tables any name.
+  // Without a sign of a mistake, a short name passes, since a plugin may provide it. So does a full name if the
+  // installed version is older or newer than our tables of names.
   if (!isLikelyMistake && (isShort || core.age !== 'tabled')) return undefined;
   // ansible-core hands some names on to a collection, as it does with `ini_file`.
   if (isRedirected(kind, name)) return undefined;
@@ -77,9 +80,7 @@ function judge(core: CoreWords, kind: NameKind, word: string): WrongName | undef
   const last = name.slice(name.lastIndexOf('.') + 1);
   const near = twin ?? (names.has(last) ? last : nearest(name, names));
   const intended =
-    isOfOtherKind || history !== undefined || near === undefined
-      ? undefined
-      : word.slice(0, -name.length) + near;
+    existsElsewhere || near === undefined ? undefined : word.slice(0, -name.length) + near;
   return { kind, word, intended, history, isOfOtherKind, isShort };
 }
 

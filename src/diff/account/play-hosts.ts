@@ -13,7 +13,7 @@ import { pairPlays } from '../plays/pair-plays.js';
 import { targetsLocalhost, type PlaySide } from '../plays/play-side.js';
 import { lastOfEach } from '../../base/data/distinct.js';
 import { createChange } from '../inventory/create-change.js';
-import { latestOf } from '../inventory/pair-lists.js';
+import { isOnBothSides, latestOf } from '../inventory/pair-lists.js';
 import { namesOf } from '../model/lists.js';
 
 /** Whether a play runs on a host, as a number. The difference of two ranks says how that has changed. */
@@ -33,7 +33,7 @@ export function comparePlayHosts(sides: Both<PlaySide>): readonly Change[] {
   const changes = pairPlays(sides, (play) => play.service === undefined).flatMap((plays) => {
     const states = listCandidateHosts(plays).map((host) => ({
       name: host.new ?? host.old ?? '',
-      isOnBothSides: host.old !== undefined && host.new !== undefined,
+      isOnBothSides: isOnBothSides(host),
       ...mapBoth(plays, (play, key): Verdict => {
         const name = host[key];
         return play && name !== undefined ? sides[key].plays().appliesTo(play, name) : 'no';
@@ -49,9 +49,9 @@ export function comparePlayHosts(sides: Both<PlaySide>): readonly Change[] {
     return listJoinedAndLeft(plays, states);
   });
   // A play that is imported with different `vars` is there several times.
-  const keyOf = ({ name, action, isUncertain, hosts: names }: Change): string =>
-    JSON.stringify([name, action, isUncertain, names]);
-  return lastOfEach(changes, keyOf);
+  return lastOfEach(changes, ({ name, action, isUncertain, hosts: names }) =>
+    JSON.stringify([name, action, isUncertain, names]),
+  );
 }
 
 /** Whether one play runs on a host, on each side. */

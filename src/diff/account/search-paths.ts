@@ -64,8 +64,9 @@ export function compareSearchPaths(sides: Both<PlaySide>): readonly Doubt[] {
     const { folder: _folder, ...shown } = needs;
     memo(doubts, [kind, name, addition].join('\n'), () => ({ kind, name, needs: shown }));
   };
-  // A role counts as regained only if its playbook has no second use of it, which would still need an addition.
   for (const use of uses.new) {
+    // If Ansible finds the role now, each of its old uses that needed an addition is regained; `add` ignores the
+    // others. That does not hold if the playbook has a second use of the role, since that use still needs an addition.
     if (use.needs !== undefined) add(wasNeeded(use) ? 'guessed-role' : 'lost-role', use);
     else if (usesByKey.new.get(use.key)?.length === 1)
       for (const old of usesByKey.old.get(use.key) ?? goneByName.get(use.name) ?? [])

@@ -19,7 +19,10 @@ import { entriesOf } from '../../formats/yaml/look-up.js';
 /** For each name that a template may read, the variables that have such a template on some host. */
 export type Readers = ReadonlyMap<string, ReadonlySet<string>>;
 
-/** The key of the variables whose templates read nothing, such as `{{ 1 + 1 }}`. */
+/**
+ * The key of the variables whose templates read nothing, such as `{{ 1 + 1 }}`. With it, `Readers` has every variable
+ * with a template, which the caller needs to show the results of one that is edited itself.
+ */
 const nothing = '';
 
 /** Whether a read goes through a template file, which may also read `hostvars` and `groups`. */
@@ -61,6 +64,7 @@ export function findReaders({ inventory, hosts, ordinaryGroups }: ResolvedInvent
     // For such an inventory, only the files of `group_vars` and `host_vars` remain to be added. For one in Ansible's
     // own formats, which has `ordinaryGroups`, all maps of the host are added.
     const sources = ordinaryGroups === undefined ? files?.sources : files?.listLayers();
+    // A source that is a string only marks a stage of the precedence, such as `groups`, and has no map.
     for (const source of sources ?? []) if (typeof source !== 'string') maps.add(source.vars);
     // The variables for the connection, which this tool generates.
     for (const { name, value } of transportVariables(host)) add(name, value);

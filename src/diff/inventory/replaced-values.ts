@@ -168,10 +168,9 @@ function listUnshared(
   shared: { has(key: string): boolean },
 ): readonly UnsharedVariable[] {
   let lastSharedKey = '';
-  return entries.flatMap(({ key, value }) => {
-    if (!shared.has(key))
-      return { value, clues: [`after ${lastSharedKey}`, ...key.split(/[\W_]+/)] };
-    lastSharedKey = key;
-    return [];
-  });
+  const unshared: UnsharedVariable[] = [];
+  for (const { key, value } of entries)
+    if (shared.has(key)) lastSharedKey = key;
+    else unshared.push({ value, clues: [`after ${lastSharedKey}`, ...key.split(/[\W_]+/)] });
+  return unshared;
 }

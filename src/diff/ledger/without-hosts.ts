@@ -11,6 +11,7 @@ import type { Files } from '../../ansible/files/files.js';
 import type { Span } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { mapBoth, type Both } from '../model/both.js';
+import type { SideKey } from '../model/model.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import { listUnits, type PlacedUnit } from './find-edits.js';
 import {
@@ -55,11 +56,9 @@ export function judgeDisplaced(
 ): readonly Judged[] {
   if (evidence.areHostsKnown) return [];
   // The offsets of the blocks that both sides have. An edited block is judged by its own leaves.
-  const keptBlocks = mapBoth(
-    { old: pairs, new: pairs },
-    (list, side) =>
-      new Set(list.flatMap((pair) => (pair[side].kind === 'block' ? pair[side].span.start : []))),
-  );
+  const findBlockOffsets = (side: SideKey): ReadonlySet<number> =>
+    new Set(pairs.flatMap(({ [side]: unit }) => (unit.kind === 'block' ? unit.span.start : [])));
+  const keptBlocks = { old: findBlockOffsets('old'), new: findBlockOffsets('new') };
   const newOffsetOf = new Map(pairs.map((pair) => [pair.old.span.start, pair.new.span.start]));
   // Whether a task lies in other kept blocks than before, as when it moves into an existing block that has a `when`.
   // `listSurroundings` gives the blocks, role entries and plays around a unit. An old block is named by the offset of

@@ -28,13 +28,14 @@ export async function findNewFindings(
 ): Promise<readonly LintFinding[]> {
   if (candidates.length === 0) return [];
   const likely = await linter.lintOld('likely');
-  const unmatched = new Set(listUnmatched(sides, { old: likely.findings, new: candidates }));
-  if (unmatched.size === 0) return [];
+  const unmatchedAtFirst = new Set(listUnmatched(sides, { old: likely.findings, new: candidates }));
+  if (unmatchedAtFirst.size === 0) return [];
   const old = await linter.lintOld('all');
   const wasHidden = createHiddenTest(sides, { old, new: linter.current });
+  // A candidate is new only if neither round has matched it, and if the old side could have shown it.
   return listUnmatched(sides, { old: old.findings, new: candidates }).filter(
     (finding) =>
-      unmatched.has(finding) &&
+      unmatchedAtFirst.has(finding) &&
       !wasHidden(finding.span.source.path) &&
       !isConverted(sides.old, finding),
   );

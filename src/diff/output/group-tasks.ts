@@ -72,6 +72,8 @@ function pairMoves(tasks: readonly JoinedTask[]): readonly JoinedTask[] {
       ? JSON.stringify([task.textDigest, task.inventories, task.name, task.role, task.lines])
       : undefined;
   const stoppedByStarted = new Map<JoinedTask, JoinedTask>();
+  // `splitBy` leaves out the tasks without a key. Among equal tasks, the first start is paired with the first stop, and
+  // so on, but only if there are as many starts as stops.
   for (const alike of splitBy(tasks, identify)) {
     const stopping = alike.filter(({ status }) => status === 'no longer run');
     const starting = alike.filter(({ status }) => status === 'added');

@@ -65,6 +65,7 @@ function describeVariable({ isVerbose, comparesTasks }: MergedReview, variable: 
     ...(oldAndNewResult
       ? pairRows(title, oldAndNewResult, cells)
       : valueRows(change, title, cells)),
+    // The variable's own result is not repeated if the rows above show it.
     ...results
       .filter((other) => !oldAndNewResult || other !== ownResult)
       .flatMap((other) => resultRows(other, hosts)),
@@ -110,6 +111,8 @@ export function describeAsCause(name: string, variables: readonly Variable[]): s
   if (variable === undefined) return name;
   const { old, new: current, isHidden, reorders } = variable.change;
   const values = [old?.value ?? 'unset', current?.value ?? 'unset'];
+  // "80 → 8080" must be the whole change. It is not if other hosts have other values (`differ`), if a value is
+  // hidden, if the keys of a map only change their order (`reorders`), or if both values are printed alike.
   const isShort =
     !secondChange &&
     variable.differ !== 'values' &&

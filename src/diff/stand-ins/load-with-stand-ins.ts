@@ -67,9 +67,12 @@ export async function loadWithStandIns(
   // `leftOut` names the groups and hosts that get no stand-in, because there are too many.
   const { leftOut, ...hosts } = planStandIns(sides, inGit);
   const paths = replaceable.sources.map(({ path }) => path);
+  // The stand-ins replace the sources, and also the changed files that those sources may read.
   const replacedFiles = [...paths, ...listNamedBySources(origins, paths, inGit)];
+  // The sources that the review names as unread, each with the cause.
   const sources = replaceable.sources.flatMap(({ path, cause }): UnreadSource | [] => {
-    // A project without any inventory has a source that `diff` has made up, and that the review does not name.
+    // A project without any inventory has a source that `diff` has made up. The review leaves that source out, unless
+    // it lies in a submodule that a side cannot read. Its folder is then named instead.
     const isMadeUp = basename(path) === noInventory;
     const file = displayName(system, isMadeUp ? dirname(path) : path);
     if (cause !== 'private' && findSourceSubmodule(origins, path) !== undefined)

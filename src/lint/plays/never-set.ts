@@ -83,7 +83,8 @@ function checkSuspect(
     );
   const meant = similar.find((candidate) => listSetters(candidate).length > 0);
   const setters = meant === undefined ? [] : listSetters(meant);
-  // A plain variable needs a similar name. If that is set from this one, as in `email: "{{ mail }}"`, both are meant.
+  // A plain variable needs a similar name. `email: "{{ mail }}"` sets the similar name from the one that is read, and
+  // so shows that both names are intended.
   if (!isResult && (meant === undefined || setters.some((setter) => passesOn(setter, name))))
     return undefined;
   const reportedRead = readSpans.find(({ source }) => listCheckedPlays(project, source).length > 0);

@@ -44,7 +44,11 @@ function repeatsRegister(text: string): boolean {
   return new Set(names).size < names.length;
 }
 
-/** Goes through the tasks in order, and reports a lost result at the first read of its name. */
+/**
+ * Goes through the tasks in order, and reports a lost result when its name is first read. In the example above, `apt`
+ * enters `added` in `unreadResults`. `dnf` replaces that entry, and notes the `register` of `apt` as `lost`. `command`
+ * reads `added`, which gives the finding and removes the entry.
+ */
 function checkTaskList(tasks: readonly Task[]): readonly Foldable[] {
   const findings: Foldable[] = [];
   const conditional = tasks.filter(
@@ -54,15 +58,16 @@ function checkTaskList(tasks: readonly Task[]): readonly Foldable[] {
   const conditionalByName = groupedBy(conditional, ({ node }) => stringAt(node, 'register'));
   // The latest result under each name, until a task reads it.
   const unreadResults = new Map<string, Registration>();
-  // The position of the last task that leads to another file. That file may read any earlier result.
-  let mayBeReadUpTo = -1;
+  // The position of the last include or `template` task. Its file may read any result of the tasks before it.
+  let lastIncludeIndex = -1;
   for (const [index, task] of tasks.entries()) {
     const name = nodeAt(task.node, 'register');
     const key = textOf(name) ?? '';
     const earlier = unreadResults.get(key);
     // The earlier result is lost if nothing may have read it, and each of the two tasks may run while the other is
     // skipped.
-    const isLost = earlier && earlier.index >= mayBeReadUpTo && areAlternatives(earlier.task, task);
+    const isLost =
+      earlier && earlier.index >= lastIncludeIndex && areAlternatives(earlier.task, task);
     if (name !== undefined && (conditionalByName.get(key)?.length ?? 0) > 1)
       unreadResults.set(key, { task, index, name, lost: isLost ? earlier.name : undefined });
     for (const { name: readName, span } of unreadResults.size === 0 ? [] : listReads(task)) {
@@ -72,7 +77,7 @@ function checkTaskList(tasks: readonly Task[]): readonly Foldable[] {
         findings.push(report(readName, latest.name, latest.lost, span));
       unreadResults.delete(readName);
     }
-    if (isInclude(task) || task.action === 'template') mayBeReadUpTo = index;
+    if (isInclude(task) || task.action === 'template') lastIncludeIndex = index;
   }
   return findings;
 }

@@ -28,8 +28,7 @@ import { plain } from '../finding.js';
 import { entriesOf } from '../../formats/yaml/look-up.js';
 
 export function findMisreadLines(files: LintedFiles): readonly Foldable[] {
-  const { scanned } = files;
-  const ini = scanned.filter(({ content }) => content === 'ini');
+  const ini = files.scanned.filter(({ content }) => content === 'ini');
   // Each variable is an `Item`: a line below `[group:vars]`, or one `key=value` among the `children` of a host's line.
   const groupLines = listSections(ini, 'vars').flatMap(({ group, lines }) =>
     lines.map((item) => ({ group, item })),
@@ -59,6 +58,7 @@ interface Assignment {
   readonly text: string;
 }
 
+/** If a line is meant as a host, that finding hides (`explainedBy`) the one about a comment in its value. */
 function checkGroupLine(line: Item, group: string): readonly Foldable[] {
   const ofName = checkName(line, group);
   const ofComment = checkComment(line).map((finding) => ({
@@ -68,6 +68,7 @@ function checkGroupLine(line: Item, group: string): readonly Foldable[] {
   return [...ofName.map(plain), ...ofComment];
 }
 
+/** A name with a space, such as `web1 port` from `web1 port=80`, shows that the line is meant as a host. */
 function checkName(line: Item, group: string): Diagnostic[] {
   const [host = '', variable] = (line.key ?? '').split(/\s+/);
   if (variable === undefined) return [];

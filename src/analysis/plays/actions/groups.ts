@@ -109,7 +109,9 @@ export function addHost(step: TaskStep): void {
   const { keep, sharing } = step.run.interpreter;
   const entries = listAssigned(step.task);
   noteComputedArguments(step);
-  const additions = runOnce(
+  // The task runs only for the first host that gets to it. `runOnce` therefore gives every host the additions of the
+  // whole task, whichever hosts these name.
+  const allAdditions = runOnce(
     step,
     forEachIteration(step, (variables) => {
       const joins = resolveArguments(step, variables, ['groups', 'group', 'groupname'])
@@ -128,8 +130,8 @@ export function addHost(step: TaskStep): void {
   // Builds the effects of a write. `list` picks the joins or the layers from each addition that may name the host.
   const toEffects = <Change>(list: (addition: Addition) => readonly Change[]): Effects<Change> =>
     sharing.share((host) => {
-      const find = additionFinder(additions(host));
-      return sharing.ask(find, host).flatMap(({ change, doubts }) =>
+      const findOwnAdditions = additionFinder(allAdditions(host));
+      return sharing.ask(findOwnAdditions, host).flatMap(({ change, doubts }) =>
         list(change).map((part) => ({
           change: part,
           doubts: change.name.isCertain ? doubts : withDoubt(doubts),
@@ -147,6 +149,7 @@ export function addHost(step: TaskStep): void {
     (host) =>
       sharing.ask(mayName, host) ? changes : [];
   const groups = written.filter(({ kind }) => kind === 'group').map(asGuess);
+  // `isShared` says that a write reaches other hosts than the one that runs the task.
   appendJoins({
     step,
     isShared: true,
@@ -165,8 +168,8 @@ export function addHost(step: TaskStep): void {
 const noAdditions: readonly Effect<Addition>[] = [];
 
 /**
- * Returns a function that gives the additions which may name a host. Hosts with the same additions mostly get the same
- * list.
+ * Returns a function that gives the additions which may name a host. It returns an existing list where it can, since
+ * hosts share their results only if they get the same object.
  */
 const additionFinder = oncePerObject(
   (additions: readonly Effect<Addition>[]): Effects<Addition> => {

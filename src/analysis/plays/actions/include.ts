@@ -256,11 +256,12 @@ function toItemSource(
   // If files are rendered (`takesVisible`), an item with an unknown part counts as unknown too.
   const isKnown = !isWhollyUnknown && !(takesVisible && hasUnknownPart(node));
   if (isKnown) return keep(step.node, key, () => source);
-  // The renderer evaluates an unknown item again. `withRecipe` attaches the step and the index that it needs for that,
-  // so these are part of the key.
+  // If files are rendered, the renderer evaluates an unknown item again. `withRecipe` attaches the step and the index
+  // that the renderer needs, so the cache then tells items apart by these too.
   const unknown = { ...unknownValue('input', vars), parts: isWhollyUnknown ? undefined : node };
   return keep(takesVisible ? step : step.node, `${key} ${takesVisible && index}`, () => ({
     ...source,
+    // A source with a `condition` is not certain to apply. `anyItem` is set if the whole loop is unknown.
     condition: 'only there',
     result: anyItem ?? withRecipe(unknown, { kind: 'item', step, index }),
   }));
