@@ -52,7 +52,7 @@ export function* findIdleValues(linted: Linted): Generator<RuleFinding | undefin
   for (const { vars, ...layer } of layersOf(linted)) {
     // The values are not judged if no host gets this map, or if a host that a host source adds later may get it.
     if (!trace.reached.has(vars) || isReachedByData(linted, vars)) continue;
-    for (const idleEntry of idleIn(vars, [], effectOf))
+    for (const idleEntry of listOutermostIdle(vars, [], effectOf))
       if (!linted.mayBeUsedElsewhere(idleEntry.entry)) idleValues.push({ ...idleEntry, ...layer });
   }
   const neededForKeyOrder = yield* findOrderingEntries(resolved, idleValues);
@@ -115,13 +115,13 @@ function listEntries(
 }
 
 /** The outermost entries of a map that have no effect. */
-function idleIn(
+function listOutermostIdle(
   map: Node,
   parentKeys: readonly string[],
   effectOf: (entry: Entry) => ValueEffect,
 ): IdleEntry[] {
   return listEntries(map, parentKeys, effectOf).flatMap((part) =>
-    part.effect === 'used' ? idleIn(part.entry.value, part.keys, effectOf) : part,
+    part.effect === 'used' ? listOutermostIdle(part.entry.value, part.keys, effectOf) : part,
   );
 }
 
@@ -155,12 +155,12 @@ function* findOrderingEntries(
   const removedAnyway = idleValues.flatMap((value) => (mayAffectOrder(value) ? [] : value.entry));
   // `tryRemoving` returns false, and undoes the removal, if a host would get another value or order of keys.
   const tryRemoving = yield* removerFrom(sequences, entriesToTry, new Set(removedAnyway));
-  const remaining = new Set(entriesToTry);
+  const neededEntries = new Set(entriesToTry);
   for (const value of valuesToTry) {
-    if (tryRemoving(value.entry, variableOf(value))) remaining.delete(value.entry);
+    if (tryRemoving(value.entry, variableOf(value))) neededEntries.delete(value.entry);
     yield undefined;
   }
-  return remaining;
+  return neededEntries;
 }
 
 function diagnosticOf(
@@ -235,8 +235,8 @@ function hasInlineValue({ value, end, source }: Entry): boolean {
 }
 
 /**
- * False for content from a merge key, an alias or a reference, which is reported where it is
- * written.
+ * False for content from a merge key, an alias or a reference, which is reported where it is written. Such an entry
+ * either lies outside the map, or has no place of its own and so has the very span of the map.
  */
 function isWrittenInside(entry: Entry, map: Span): boolean {
   return liesWithin(entry, map) && !(entry.start === map.start && entry.end === map.end);

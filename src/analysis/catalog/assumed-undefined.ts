@@ -68,6 +68,8 @@ function tryAnyValues({ callsOf }: Catalog, step: TaskStep, host: string): reado
     return names.length === 0 ? undefined : unknownValue('input', step.node);
   };
   // The *doubts* of a task are its conditions that only a run decides, or undefined if a condition is false.
+  // `findTaskDoubts` finds them with the real variables, and with an unknown item of the loop (`withAnyItem`). If a
+  // condition is false, `findDoubts` decides again with unknown values for the unset names too, which fills `unset`.
   if (findTaskDoubts(step, host) === undefined) {
     const doubts = findDoubts(step, host, (name) => withAnyItem(step)(name) ?? withAnyValue(name));
     return doubts === undefined ? [] : [...unset];

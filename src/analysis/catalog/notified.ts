@@ -145,11 +145,14 @@ function runHandlers(steps: readonly Step[], view: HostSteps, state: FlushState)
       isCoveredBy(view.callsOf(step), view.callsOf(counterpart))
     );
   };
-  for (let waitingBefore = -1; waitingBefore !== waiting.size;) {
+  let waitingBefore: number;
+  do {
     waitingBefore = waiting.size;
     for (const [handler, handlerSteps] of waiting) {
-      // A step that belongs to no handler always counts. A handler is undefined here while nothing has notified it, and
-      // so keeps waiting. It is false if Ansible may pick another of the same name.
+      // `isSure` has three values:
+      // - undefined: nothing has notified the handler so far, so it keeps waiting;
+      // - false: it is notified, but Ansible may pick another handler of the same name;
+      // - true: it is the one that Ansible picks, or the step belongs to no handler, and so always counts.
       const isSure = findHandler(handler) === undefined || listPicked().get(handler);
       if (isSure === undefined) continue;
       waiting.delete(handler);
@@ -158,7 +161,7 @@ function runHandlers(steps: readonly Step[], view: HostSteps, state: FlushState)
           state.add({ ...entry, conditions: [...entry.conditions, pickedCondition] });
         else if (entry.kind !== 'skipped') state.add(entry);
     }
-  }
+  } while (waiting.size < waitingBefore);
 }
 
 /**

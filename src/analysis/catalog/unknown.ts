@@ -39,7 +39,11 @@ export function exceededLimit(step: Step, message: string): Unknown {
   return toUnknown({ kind: 'limit', name: message, span: step.node, message }, step);
 }
 
-/** At the end of a play: the entry for the tasks beyond our limit. `steps` are those that were followed. */
+/**
+ * At the end of a play: the entry for the tasks beyond our limit. `steps` are those that were followed: all of
+ * `run.steps`, and those of the files that are parsed only on demand. No such file is entered once they have added
+ * `maxSteps` steps.
+ */
 export function listLongPlay(step: Step, steps: readonly Step[]): readonly Unknown[] {
   const isCutOff = step.kind === 'end' && steps.length >= step.run.steps.length + maxSteps;
   return isCutOff ? [exceededLimit(step, 'a play has too many tasks to follow')] : [];
@@ -202,7 +206,7 @@ export function listVarsGaps(step: Step, host: string): readonly Gap[] {
   }
   if (step.task?.action !== 'include_vars') return [];
   // The interpreter keeps two lists of records for `include_vars`: of the files that were found, and of those that were
-  // not. This task may be in both.
+  // not. This task may be in both. `findWriteOf` gives its record, whose `effects` are what it loads on the host.
   return [state.loaded.find(allNames), state.unread].flatMap((records) => {
     const fileSets =
       findWriteOf(step, records)

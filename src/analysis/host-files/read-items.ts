@@ -46,6 +46,7 @@ export interface Items {
 export function readItems({ engine, scopes }: LoopReader, step: TaskStep, host: string): Items {
   const loop = findLoop(step.task);
   if (loop === undefined) return { passes: [{ index: 0, locals: new Map() }], inputs: [] };
+  // Keywords such as `remote_user` have set no variables yet when Ansible evaluates the loop.
   const scope = scopes.open({ step, host, ignoresKeywords: true });
   /** Reading an item counts as reading what the loop has read. */
   const withInputs = (raw: Raw, inputs: Inputs): Raw =>
@@ -64,6 +65,7 @@ export function readItems({ engine, scopes }: LoopReader, step: TaskStep, host: 
       const result = engine.listItems(
         scope,
         plugin,
+        // `convert` takes the path of the value, which here is just the name of the loop variable, such as `item`.
         engine.convert(loop.value, listLoopVariables(step.task).slice(0, 1), scope),
       );
       // Only a failure has a `kind`. If no items are returned, `listPasses` makes one pass of `anyItem`, with a doubt.
@@ -94,7 +96,7 @@ export function readItems({ engine, scopes }: LoopReader, step: TaskStep, host: 
     map: dictOf,
   });
   const failingCode = failure && !isRedacted(loop.value) ? textOf(loop.value) : undefined;
-  // Without a place, the message would say that the failing template is the value of the loop variable.
+  // Without a place, the message would take the failing template for the value of the loop variable, as its path says.
   if (failure && failingCode !== undefined)
     failure = { ...failure, place: failure.place ?? { name: '', text: failingCode, offset: 0 } };
   const uncertainPasses = passes.filter(({ doubt }) => doubt);

@@ -38,13 +38,13 @@ export function resolveName(
   const [first, ...others] = listTexts(variables.evaluate(templateAt(span, written))).map(
     (text): ResolvedName => ({ text, reach: 'known' }),
   );
-  return first === undefined ? [resolveParts(variables, written, span)] : [first, ...others];
+  return first === undefined ? [resolveEachTemplate(variables, written, span)] : [first, ...others];
 }
 
 /** Like `resolveName`, for a caller that has no use for several names. */
 export function resolveOne(variables: Variables, written: string, span: Span): ResolvedName {
   const [first, other] = resolveName(variables, written, span);
-  return other === undefined ? first : resolveParts(variables, written, span);
+  return other === undefined ? first : resolveEachTemplate(variables, written, span);
 }
 
 /** The possible values as texts. Empty unless all of them are texts without templates. */
@@ -67,13 +67,14 @@ type Part = 'fact' | 'word' | 'path';
  * `file: "os/{{ ansible_os_family }}.yml"`, the name `{{ stage }}/{{ file }}` becomes
  * `prod/os/{{ ansible_os_family }}.yml`.
  */
-function resolveParts(variables: Variables, written: string, span: Span): ResolvedName {
+function resolveEachTemplate(variables: Variables, written: string, span: Span): ResolvedName {
   // What the templates that stay in the text may give.
   const unknownParts = new Set<Part>();
   let expandedCount = 0;
   // Gives the replacement for one template. `code` is what stands between its braces, and `text` is the text around it.
-  const resolvePart = (code: string, text: string): string => {
-    // `replaceTemplates` passes empty code for statements such as `{% if %}`.
+  const resolveTemplate = (code: string, text: string): string => {
+    // `replaceTemplates` passes empty code for all from the first `{%` to the last `%}`. These statements are not
+    // evaluated, and an empty template stands for their result.
     if (code === '') {
       unknownParts.add(classifyStatements(variables, text, span));
       return '{{  }}';
@@ -82,19 +83,20 @@ function resolveParts(variables: Variables, written: string, span: Span): Resolv
     const value = /^\w+$/.test(code) ? nodeOf(read(variables, code)) : undefined;
     const isExpandable =
       value?.kind === 'string' && isTemplated(value.value) && !isSensitive(value);
-    if (isExpandable && ++expandedCount <= maxExpanded) return resolve(value.value);
+    if (isExpandable && ++expandedCount <= maxExpanded) return resolveText(value.value);
     const template = `{{ ${code} }}`;
     const result = variables.evaluate(templateAt(span, template));
     const evaluated = onlyText(result);
     if (evaluated !== undefined) return evaluated;
-    unknownParts.add(classify(variables, code, result));
+    unknownParts.add(classifyExpression(variables, code, result));
     return template;
   };
-  // The value of a variable is first tried as a whole. For `written` itself, the caller has tried that.
-  const resolve = (text: string): string =>
+  // `text` is the written name, or the value of an expanded variable. Such a value is first evaluated as a whole, as
+  // the caller has done with the name. If that gives no single text, each template is resolved on its own.
+  const resolveText = (text: string): string =>
     (text === written ? undefined : onlyText(variables.evaluate(templateAt(span, text)))) ??
-    replaceTemplates(text, (code) => resolvePart(code, text));
-  const text = resolve(written);
+    replaceTemplates(text, (code) => resolveTemplate(code, text));
+  const text = resolveText(written);
   if (unknownParts.size === 0) return { text, reach: 'known' };
   // A word may name any file too, unless the fixed text around it says where to look.
   const isOpen =
@@ -133,7 +135,7 @@ function mayHoldPath({ cause, subject = '' }: UnknownValue): boolean {
 }
 
 /** Says what the expression `code` may give. `result` is its value, which is not a single known text. */
-function classify(variables: Variables, code: string, result: Value): Part {
+function classifyExpression(variables: Variables, code: string, result: Value): Part {
   if (readsOnlyFacts(code)) return 'fact';
   // The evaluation has stopped at the first unknown value, so every variable of the expression is checked here too. One
   // that nothing sets, and that Ansible does not give, may be any path from `-e`.
@@ -177,7 +179,7 @@ function isAnchored(variables: Variables, text: string): boolean {
 function classifyStatements(variables: Variables, text: string, span: Span): Part {
   const statements = text.slice(text.indexOf('{%'), text.lastIndexOf('%}'));
   const printed = Array.from(statements.matchAll(/\{\{-?([^{}]*?)-?\}\}/g), ([, code = '']) =>
-    classify(variables, code, variables.evaluate(templateAt(span, `{{${code}}}`))),
+    classifyExpression(variables, code, variables.evaluate(templateAt(span, `{{${code}}}`))),
   );
   if (statements.includes('/') || printed.includes('path')) return 'path';
   return statements.includes('{{') ? 'word' : 'fact';

@@ -107,6 +107,7 @@ export function contentsOf(project: Project, play: Play): PlayContents {
           gaps.add(gap);
           continue;
         }
+        // Both counters must record the chain, even if the first already finds it new. `maxChains` has an example.
         const verdicts = [countByValues(next, valuesKey), countByFiles(next, filesKey)];
         if (verdicts.includes('new')) enter(next, chain);
         else if (verdicts.includes('left out')) untried.add(noteTooManyChains(project, next));
@@ -225,8 +226,9 @@ function readRoleLinks(project: Project, folder: PlaybookFolder, { role, args }:
   return followLinks(place, { folder, collections }, { entries, startFiles });
 }
 
-/** The gaps for the task files of a role whose text cannot be searched, such as encrypted ones. Parses no file. */
+/** The gaps for the task files of a role whose text cannot be searched, such as encrypted ones. */
 function listUnopened({ files }: Project, role: Role): readonly Gap[] {
+  // No text passes the test, so `parseIf` parses nothing. It still gives the gap of a file that it cannot read.
   return listPart(files, role, 'tasks', 'handlers')
     .filter(isTaskFile)
     .flatMap((path) => files.parseIf(path, () => false).gap ?? []);
@@ -279,8 +281,9 @@ interface Starts {
  * Follows includes and imports of tasks, and collects the roles and files that they lead to. `place` says where files
  * are looked for, and `search` where roles are. The keyword `collections` changes that search on the way down.
  *
- * `callsIn` reads a list of tasks and `callsOfFile` a file of tasks, and each calls the other. They return the roles
- * that are imported or included, and fill `gaps` and `taskFiles` on the way.
+ * `callsOfTasks` reads a list of tasks and `callsOfFile` a file of tasks, and each calls the other. They return the
+ * roles that are imported or included, and fill `gaps` and `taskFiles` on the way. A file that is included twice gives
+ * the same cached calls twice, and `keepLast` keeps each of these calls only at its last place.
  */
 function followLinks(place: SearchStart, search: RoleSearch, starts: Starts): Links {
   const { entries = [], tasks = [], startFiles = [], onlyImports } = starts;
@@ -298,7 +301,7 @@ function followLinks(place: SearchStart, search: RoleSearch, starts: Starts): Li
     for (const item of items) if (isGap(item)) gaps.add(item);
     return items.filter((item) => 'role' in item);
   };
-  const callsIn = (list: readonly Task[], file: string, outer = search): readonly RoleCall[] =>
+  const callsOfTasks = (list: readonly Task[], file: string, outer = search): readonly RoleCall[] =>
     keepLast(
       list.flatMap((task) => {
         const isStatic = task.action.startsWith('import_');
@@ -328,7 +331,8 @@ function followLinks(place: SearchStart, search: RoleSearch, starts: Starts): Li
       const parsed = files.parseIf(path, includesSomething);
       if (parsed.gap !== undefined) gaps.add(parsed.gap);
       enclosing.set(path, isStatic);
-      const nested = parsed.root === undefined ? [] : callsIn(readTasks(parsed.root), path, inner);
+      const nested =
+        parsed.root === undefined ? [] : callsOfTasks(readTasks(parsed.root), path, inner);
       enclosing.delete(path);
       return nested;
     });
@@ -338,7 +342,7 @@ function followLinks(place: SearchStart, search: RoleSearch, starts: Starts): Li
   return {
     entries: withoutGaps(entries),
     calls: keepLast([
-      ...callsIn(tasks, place.file),
+      ...callsOfTasks(tasks, place.file),
       ...startFiles.flatMap(({ path, isStatic }) => callsOfFile(path, isStatic)),
     ]),
     taskFiles: [...taskFiles].filter(

@@ -73,8 +73,9 @@ export function openFolderViews(
   inventory: OpenInventory,
   resolved: ResolvedInventory,
 ): FolderViews {
-  // The views that have met a file which cannot be read, for `decrypt` to try again.
-  const withUnread: (readonly [ResolvedInventory, PlayRequest & { playbookDir: string }])[] = [];
+  // The hosts and requests of the views that have met a file which cannot be read, for `decrypt` to try again. Only
+  // their variables files are needed for that, so these requests have no layers of a play.
+  const viewsToRetry: (readonly [ResolvedInventory, PlayRequest & { playbookDir: string }])[] = [];
   const computeView = (
     folder: PlaybookFolder,
     selected: ResolvedInventory,
@@ -84,7 +85,7 @@ export function openFolderViews(
     const outcome = viewAsPlay(inventory, selected, fullRequest);
     // A diagnostic beyond the warnings of the inventory is about a variables file that cannot be read.
     if (outcome.diagnostics.length > inventory.warnings.length)
-      withUnread.push([selected, { ...fullRequest, playLayers: () => undefined }]);
+      viewsToRetry.push([selected, { ...fullRequest, playLayers: () => undefined }]);
     return outcome;
   };
   const listEffective = oncePerObject((folder: PlaybookFolder) =>
@@ -128,7 +129,7 @@ export function openFolderViews(
     },
     async decrypt(openKeyring) {
       const fileCount = inventory.varsFiles.size;
-      for (const [selected, request] of withUnread.splice(0))
+      for (const [selected, request] of viewsToRetry.splice(0))
         await viewAsPlayDecrypted(inventory, selected, { ...request, openKeyring });
       // `varsFiles` has the files that were read, so it grows with a new one. The cached views lack that file.
       const hasOpened = inventory.varsFiles.size > fileCount && openKeyring().isConfigured;
@@ -171,6 +172,7 @@ function selectListed(
 /**
  * Returns a function that views a host, normally by viewing all hosts at once. Of the hosts that have joined groups,
  * the first few are viewed alone, since most other hosts have joined other groups and will not use the view.
+ * `view` computes a view of the `selected` hosts, and returns a function that looks up one of them.
  */
 function openViews(
   all: ResolvedInventory,

@@ -145,7 +145,8 @@ export function openHosts(
       oncePerKey((host) => openView(folder, host, membership)),
     ),
   );
-  // For each folder, whether any group but `all` may set a variable.
+  // For each folder, a test whether any group but `all` may set a variable. `indexJoinable` needs a host to put into
+  // these groups, but any host gives the same test, so the key has none.
   const setByGroups = new Map<PlaybookFolder, NameTest>();
   const openView = (folder: PlaybookFolder, host: string, membership: Membership): HostView => {
     const seeHost = once(() => folders.see(folder, host, membership.joined));

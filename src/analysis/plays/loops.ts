@@ -170,13 +170,13 @@ export function listIterations(step: TaskStep, taskVariables: Variables): readon
   if (loop === undefined) return withoutLoop;
   const { value: written } = loop;
   // Ansible evaluates the loop before it gives `ansible_host` its default, so if nothing sets that name, it counts as
-  // unknown here. `overlay` puts a lookup in front of the variables, to which undefined leaves the answer.
+  // unknown here. `overlay` asks this function first, and reads the variables as usual if it returns undefined.
   const variables = taskVariables.overlay((name) =>
     name === 'ansible_host' && taskVariables.read(name) === notSet
       ? unknownValue('run-time', loop)
       : undefined,
   );
-  // `listItems` sets these two while `listPasses` runs.
+  // `listPasses` calls `listItems` at most once, which may replace these two with what it has learned about the loop.
   let anyItem = unknownValue('input', loop);
   let orderNotes: readonly ResultNote[] = [];
   const passes = listPasses<Node>(step, variables, loop, {
@@ -186,7 +186,8 @@ export function listIterations(step: TaskStep, taskVariables: Variables): readon
         : variables.computeItems(plugin, written);
       // A list that is unknown as a whole may still have known items, which are its `parts`.
       const list = value.kind === 'unknown' ? value.parts : nodeOf(value);
-      // The unknown items inherit the reason why the loop is unknown, except for these two causes.
+      // If the loop is unknown because it reads a fact, so is each item, and likewise for most other causes. With the
+      // two causes below, the items keep the general cause `input`.
       if (value.kind === 'unknown' && value.cause !== 'unsupported' && value.cause !== 'order')
         anyItem = alsoUnknown(value);
       orderNotes = (list && originOfResult(list)?.notes.filter(isOrderNote)) ?? [];

@@ -38,18 +38,20 @@ export function evaluateValue(
 ): EvaluatedValue {
   const obstacles: Obstacle[] = [];
   const notes = new Map<string, ResultNote>();
-  const evaluate = (node: Node, path: Path): Node | undefined => {
+  // Evaluates one template or `!vault` value, and adds to `obstacles` and `notes`. Undefined for `omit`.
+  const evaluateScalar = (node: Node, path: Path): Node | undefined => {
     const evaluation = evaluator.evaluate(scope, node, path);
     if (evaluation.isSecret && !reveals) return { ...spanOf(node), kind: 'null', sensitive: true };
     for (const note of notesOf(evaluation)) notes.set(note.text, note);
-    if (evaluation.kind !== 'unknown')
-      return evaluation.kind === 'omit' ? undefined : evaluation.value;
+    if (evaluation.kind === 'omit') return undefined;
+    if (evaluation.kind !== 'unknown') return evaluation.value;
     obstacles.push(evaluation.obstacle);
     return unknownAt(node, evaluation.obstacle.message);
   };
+  // Goes through lists and maps, and drops the items and entries that give `omit`.
   const visit = (node: Node, path: Path): Node | undefined => {
     if (!reveals && (isSensitive(node) || !containsTemplate(node))) return node;
-    if (isTemplate(node) || node.kind === 'vault') return evaluate(node, path);
+    if (isTemplate(node) || node.kind === 'vault') return evaluateScalar(node, path);
     if (node.kind === 'list') {
       const items = node.items.flatMap((item, index) => visit(item, [...path, index]) ?? []);
       return { ...node, kind: 'list', items };

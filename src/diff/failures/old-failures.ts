@@ -37,11 +37,11 @@ export function failedBefore(
   names: readonly MissingName[],
 ): boolean {
   const isExcused = ({ name }: MissingName): boolean =>
-    lackedName(faulty, name) || servesOtherEnvironment(sides.new, faulty, name);
+    oldRunLackedName(faulty, name) || servesOtherEnvironment(sides.new, faulty, name);
   return (
-    hasFailed(sides.old, faulty) ||
+    isExcusedByOldCall(sides.old, faulty) ||
     (names.length > 0 && names.every(isExcused)) ||
-    failedOnAllHosts(faulty)
+    joinsTaskThatAlwaysFailed(faulty)
   );
 }
 
@@ -69,7 +69,7 @@ const mayHaveWorked: ReadonlySet<Fault['kind']> = new Set([
 ]);
 
 /** Whether the old version of the call has failed too, in a way that excuses the new fault. */
-function hasFailed(side: PlaySide, { fault, old }: FaultyCall): boolean {
+function isExcusedByOldCall(side: PlaySide, { fault, old }: FaultyCall): boolean {
   const oldFault = old && findSeriousFault(old, fault);
   if (old === undefined || oldFault === undefined) return false;
   if (mayHaveWorked.has(oldFault.kind)) return keyOfFault(oldFault) === keyOfFault(fault);
@@ -84,7 +84,7 @@ function hasFailed(side: PlaySide, { fault, old }: FaultyCall): boolean {
 /**
  * Whether the playbook could not run on the host without this name before, as when one more task reads a value of `-e`.
  */
-function lackedName({ host, fault, oldCalls }: FaultyCall, name: string): boolean {
+function oldRunLackedName({ host, fault, oldCalls }: FaultyCall, name: string): boolean {
   return oldCalls.listMentioning(host, name).some((old) => {
     const oldFault = findSeriousFault(old, fault);
     return oldFault?.kind === 'expression' && oldFault.missingNames.includes(name);
@@ -104,7 +104,7 @@ function servesOtherEnvironment(side: PlaySide, faulty: FaultyCall, name: string
   // Nothing sets the other name for this host, an old task failed without it, and the play does not ask for it.
   const wasLackedHere = (other: string): boolean =>
     findGivenValue(call.step, host, other) === undefined &&
-    lackedName(faulty, other) &&
+    oldRunLackedName(faulty, other) &&
     !asksFor(toNameScope(side), call.step.run, other);
   return (
     (names.includes(name) || (hasVault && name.startsWith('vault_'))) && names.some(wasLackedHere)
@@ -134,7 +134,7 @@ const readOtherEnvironments = oncePerObject((project: Project) => {
  * Whether a host or an item joins a task that has failed in the same way wherever it ran. A renamed host is such a
  * host.
  */
-function failedOnAllHosts({ fault, old, findOldStop, oldCalls }: FaultyCall): boolean {
+function joinsTaskThatAlwaysFailed({ fault, old, findOldStop, oldCalls }: FaultyCall): boolean {
   // The host made no such call before, so the old version of the task is evaluated for the hosts that did run it.
   // `listByWitness` gives the calls of each of those hosts.
   const oldTask = old === undefined ? findOldStop() : undefined;

@@ -92,10 +92,9 @@ const indexByPath = oncePerObject((leaves: readonly Leaf[]) => {
 function findOverlapping(leaves: readonly Leaf[], leaf: Leaf): readonly Leaf[] {
   const { at, below } = indexByPath(leaves);
   const path = leaf.keys.join('\n');
-  return [
-    ...[...listParents(leaf), path].flatMap((keys) => at.get(keys) ?? []),
-    ...[below.get(path) ?? []].flat(),
-  ];
+  return [...listParents(leaf), path]
+    .flatMap((keys) => at.get(keys) ?? [])
+    .concat(below.get(path) ?? []);
 }
 
 /** The paths above a leaf. For the keys `a` and `b`, these are the empty path and `a`. */

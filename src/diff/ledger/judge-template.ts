@@ -135,9 +135,9 @@ function listUntakenBranches(
     const hasOnlyTags =
       branchText.replaceAll(jinjaTag, '').trim() === '' && !/^\W*for\b/.test(branch.guard);
     // The first name in each `{{ … }}`. The lines are tidied, so no space stands before it.
-    const names = hasOnlyTags ? branchText.match(/(?<=\{\{-?)\w+/g) : null;
-    const isTaken = names?.some(isPrinted) ?? texts.every((text) => isInRendering(rendering, text));
-    return !isTaken;
+    const names = hasOnlyTags && branchText.match(/(?<=\{\{-?)\w+/g);
+    if (names) return !names.some(isPrinted);
+    return !texts.every((text) => isInRendering(rendering, text));
   });
 }
 
@@ -161,7 +161,7 @@ function isInRendering(rendering: string, line: string): boolean {
  *     {% endif %}     still belongs to branch 2
  */
 function readLines(template: string, assumedNames: ReadonlySet<string>): readonly TemplateLine[] {
-  const namesAssumed = (code: string): boolean =>
+  const mentionsAssumedName = (code: string): boolean =>
     (code.match(/\w+/g) ?? []).some((word) => assumedNames.has(word));
   const uncommented = template.replaceAll(/\{#[^]{0,20000}?#\}/g, '');
   // The tags as they are written, in the same order as the tidied ones below. The review quotes a guard in this form.
@@ -172,6 +172,7 @@ function readLines(template: string, assumedNames: ReadonlySet<string>): readonl
   return tidyTemplate(uncommented)
     .split('\n')
     .map((text) => {
+      // A line starts in the current branch. Its tags may start another branch, or name an assumed variable.
       let branch = blocks.at(-1);
       let isAssumed = branch?.isAssumed ?? false;
       for (const [code] of text.matchAll(jinjaTag)) {
@@ -179,14 +180,14 @@ function readLines(template: string, assumedNames: ReadonlySet<string>): readonl
         const [, keyword] = /^\{%[-+]?(if|for|elif|else|endif|endfor)\b/.exec(code) ?? [];
         // `elif`, `else`, `endif` and `endfor` close the current branch. The first two then open the next one.
         const closed = keyword?.startsWith('e') ? blocks.pop() : undefined;
-        isAssumed ||= namesAssumed(code);
+        isAssumed ||= mentionsAssumedName(code);
         if (keyword === undefined || keyword.startsWith('end')) continue;
         // If the two lists of tags have got out of step, the tidied tag is used.
         const guard = tidyTemplate(asWritten) === code ? asWritten : code;
         branch = {
           outer: blocks.at(-1),
           guard: keyword === 'else' ? (closed?.guard ?? guard) : guard,
-          isAssumed: ((closed ?? blocks.at(-1))?.isAssumed ?? false) || namesAssumed(code),
+          isAssumed: ((closed ?? blocks.at(-1))?.isAssumed ?? false) || mentionsAssumedName(code),
         };
         blocks.push(branch);
       }

@@ -71,9 +71,8 @@ export function publishWhen(
   );
   // If edited conditions look the same, they differ only in a hidden part.
   if (old === current) return old === '' ? undefined : 'when  changed (not shown)';
-
-  if (old === '' || current === '')
-    return `${old === '' ? 'now' : 'no longer'} only if ${old + current}`;
+  if (old === '') return `now only if ${current}`;
+  if (current === '') return `no longer only if ${old}`;
   return `when  ${old} → ${current}`;
 }
 
@@ -142,6 +141,7 @@ export function publishGuards(
 ): Record<'conditions' | 'guards' | 'labels', readonly string[]> {
   return {
     conditions: showConditions(conditions),
+    // A `when` has its node in the field `when`. If only its text is kept, it has the kind `when` instead.
     guards: showConditions(conditions.filter(({ when, kind }) => when ?? kind === 'when')),
     labels: unite(conditions, ({ kind }) => (kind && labels[kind]) ?? []),
   };

@@ -17,7 +17,7 @@ import { splitWords, suspectTexts } from './lost-words.js';
 /** The sides that lack a secret which the other one reads. */
 export function listExposedSides(inputs: Both<Inputs>): readonly SideKey[] {
   const lists = mapBoth(inputs, listInputs);
-  return sideKeys.filter((key) => readsOtherSecret(lists[otherOf(key)], lists[key]));
+  return sideKeys.filter((key) => readsUnsharedSecret(lists[otherOf(key)], lists[key]));
 }
 
 /**
@@ -56,36 +56,30 @@ function listWords(segment: Segment | undefined): readonly string[] {
 }
 
 /**
- * Whether `inputs` have a secret that the `others` lack. An input of the kind `string` or `scalar` is a plain value,
- * and one of the kind `unset` is a name that was looked up and is not defined.
+ * Whether one side (`here`) reads a secret that the other side (`there`) lacks. An input of the kind `string` or
+ * `scalar` is a plain value, and one of the kind `unset` is a name that was looked up and is not defined.
  */
-function readsOtherSecret(inputs: readonly Input[], others: readonly Input[]): boolean {
-  const readHere = namesOf(inputs, 'string', 'scalar', 'secret');
-  // "Here" is the side of `inputs`, and "there" that of `others`. A substitute is a plain variable that is read only
-  // there.
-  const hasSubstitute = [...namesOf(others, 'string', 'scalar')].some(
-    (name) => name !== '' && !readHere.has(name),
-  );
-  // A secret that is undefined there still counts as read there, unless a substitute may take its place, as with
-  // `default`.
-  const secretsThere = hasSubstitute
-    ? namesOf(others, 'secret')
-    : namesOf(others, 'secret', 'unset');
+function readsUnsharedSecret(here: readonly Input[], there: readonly Input[]): boolean {
+  const readHere = namesOf(here, 'string', 'scalar', 'secret');
+  // If `vault_pin` is undefined there, `{{ vault_pin | default(pin) }}` reads `pin` instead, which may be the secret in
+  // plain text. Such a plain variable, which is read only there, is a substitute.
+  const hasSubstitute = [...namesOf(there, 'string', 'scalar')].some((name) => !readHere.has(name));
+  // Without a substitute, a secret that is undefined there still counts as read there.
+  const secretsThere = hasSubstitute ? namesOf(there, 'secret') : namesOf(there, 'secret', 'unset');
   // A name is both `secret` and `unset` if only an unread vault could set it. That does not count if the other side has
   // a number or another `scalar` under that name.
-  const unsetHere = namesOf(inputs, 'unset');
-  const scalarsThere = namesOf(others, 'scalar');
-  return [...namesOf(inputs, 'secret')].some(
-    (name) =>
-      name !== '' && !secretsThere.has(name) && !(unsetHere.has(name) && scalarsThere.has(name)),
+  const unsetHere = namesOf(here, 'unset');
+  const scalarsThere = namesOf(there, 'scalar');
+  return [...namesOf(here, 'secret')].some(
+    (name) => !secretsThere.has(name) && !(unsetHere.has(name) && scalarsThere.has(name)),
   );
 }
 
-/** The names of the inputs of these kinds, without list indices, since items may move. */
+/** The names of the inputs of these kinds, without list indices, since items may move. Nameless inputs are left out. */
 function namesOf(inputs: readonly Input[], ...kinds: Input['kind'][]): ReadonlySet<string> {
   return new Set(
-    inputs.flatMap(({ kind, name }) =>
-      kinds.includes(kind) ? name.replaceAll(/\[\d+\]/g, '') : [],
-    ),
+    inputs
+      .map(({ kind, name }) => (kinds.includes(kind) ? name.replaceAll(/\[\d+\]/g, '') : ''))
+      .filter(Boolean),
   );
 }

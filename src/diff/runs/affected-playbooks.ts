@@ -184,12 +184,14 @@ function listStopsOf(
  */
 function listNeeds({ switches = [], calls: { new: call } }: Difference): readonly string[] {
   const tags = call && hasNeverTag(call) ? call.tags : [];
+  // Any other tag of the task selects it too, so `[never, debug]` needs `debug`, and `[never]` needs `never`.
   const tag = tags.find((name) => name !== 'never') ?? tags[0];
+  // A call has a condition of the kind `play` if only a run decides whether its host is in the play.
   const hasOpenHosts = call && hasCondition(call, 'play');
   const pattern = hasOpenHosts ? textOf(nodeAt(call.step.play.node, 'hosts')) : undefined;
-  const target = /^\{\{\s*(\w+)\s*\}\}$/.exec(pattern ?? '')?.[1] ?? [];
+  const hostsVariable = /^\{\{\s*(\w+)\s*\}\}$/.exec(pattern ?? '')?.[1] ?? [];
   return [
-    ...switches.concat(target).map((name) => `-e ${name}=…`),
+    ...switches.concat(hostsVariable).map((name) => `-e ${name}=…`),
     ...(tag === undefined ? [] : [`--tags ${tag}`]),
   ];
 }

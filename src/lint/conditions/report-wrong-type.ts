@@ -52,7 +52,8 @@ export function reportWrongType(
   if (cause === undefined) return undefined;
   const { type, from, mistake, onlyIf } = cause;
   const origin = from && `\`${from.name}\` (${lineOf(from.span)})`;
-  if (mistake !== undefined && certain.length > 0) {
+  const isCertain = certain.length > 0;
+  if (mistake !== undefined && isCertain) {
     const [what, help] = explainMistake(cause, origin);
     const message = `${what}, ${alwaysTrue}`;
     // Without `forGate`, `diff --fail-on` would print the general sentence for this code, which is about strings.
@@ -62,12 +63,13 @@ export function reportWrongType(
         : undefined;
     return {
       diagnostic: diagnostic('lint/always-true-condition', node, message, { help, forGate }),
-      // In an INI file, the value has a finding of its own, which makes this one needless. A code and a place name it.
+      // The value itself may be reported as `lint/false-as-string`, which makes this finding needless. Findings are
+      // matched by code and place, so the message is empty.
       explainedBy: from ? [diagnostic('lint/false-as-string', from.span, '')] : [],
     };
   }
   // `isResult` marks the whole result of a task, as in `when: probe` for `when: probe.changed`.
-  if (certain.length > 0 && broken.every(({ isResult }) => isResult))
+  if (isCertain && broken.every(({ isResult }) => isResult))
     return { diagnostic: reportResult(node, keyword, origin) };
   const what = `${typeNames[type] ?? ''}${origin === undefined ? '' : ` from ${origin}`}`;
   // `onlyIf` is set for the left side of `and` or `or`. `a and b` gives `a` only if that is empty, and `a or b` only if
@@ -80,7 +82,7 @@ export function reportWrongType(
   });
   // A whole result is always true, which is a mistake on older cores too.
   const needsNewCore = !certain.some(({ isResult }) => isResult);
-  return { diagnostic: hintIf(certain.length === 0, finding), needsNewCore };
+  return { diagnostic: hintIf(!isCertain, finding), needsNewCore };
 }
 
 /** Maps a keyword to the test that it probably means if it is given the whole result of a task. */

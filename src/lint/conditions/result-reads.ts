@@ -55,12 +55,15 @@ export function listResultReads(statements: readonly JinjaStatement[]): readonly
 export function isNeutral({ node }: ResultRead, statements: readonly JinjaStatement[]): boolean {
   const parents = new Map<JinjaNode, JinjaNode | undefined>();
   walkExpressions(statements, (part, parent) => parents.set(part, parent));
-  // What the read gives if the outcome never happens. Each `not` around it turns that over.
+  // What the read gives if the outcome never happens: only `succeeded`, `success` and `successful` are true then.
   let isTrue = node.type === 'test' && shortPluginName(node.name).startsWith('succe');
+  // Go outwards past filters such as `| bool`, and past each `not`, which turns the value over.
   let outer = parents.get(node);
   for (; outer?.type === 'unary' || outer?.type === 'filter'; outer = parents.get(outer))
     if (outer.type === 'unary') isTrue = !isTrue;
+  // The read is the whole condition, so only the `and` of a list can join it to others.
   if (outer === undefined) return isTrue;
+  // `true and rest` and `false or rest` both give `rest`.
   return outer.type === 'logic' && isTrue === (outer.operator === 'and');
 }
 

@@ -52,9 +52,10 @@ export function findLosses(
   const { nameInAnsible } = findSpellings(linted.resolved.inventory);
   // Each view is a scope with some hosts of its play.
   const listViews = scopeViewer(project, linted);
-  const findRead = readFinder(project);
-  const groupHostsByWinner = valueGrouper(variablesByName);
-  const confirmerIn = lossConfirmer(project, linted);
+  const findRead = createReadFinder(project);
+  // `groupHostsByWinner(hosts)(name)` maps each entry of the inventory with that name to the hosts on which it wins.
+  const groupHostsByWinner = createWinnerGrouper(variablesByName);
+  const confirmerIn = createConfirmers(project, linted);
   // The names that a map sets, as far as they are among those of `variables`.
   const listNames = oncePerObject(({ entries }: MapNode) => {
     const names = entries.map(({ key }) => nameInAnsible(key));
@@ -84,6 +85,7 @@ export function findLosses(
         // The rival is the value of the play or role that certainly replaces this one.
         const rival = read && findRival(above, variable, combines);
         if (read === undefined || rival === undefined) continue;
+        // The written files suggest a loss. The interpreter says which of the hosts really get to the read.
         const losingHosts = confirmLoss(variable, hosts);
         const createLoss = (): Loss => ({
           ...rival,
@@ -115,7 +117,7 @@ export function findLosses(
 type LossConfirmer = (variable: Variable, hosts: readonly HostLayers[]) => readonly string[];
 
 /** Returns a function that gives the confirmer for the contested variables of a scope. */
-function lossConfirmer(
+function createConfirmers(
   project: Project,
   linted: LintedHosts,
 ): (scope: TaskScope, contested: readonly string[]) => LossConfirmer {
@@ -140,7 +142,7 @@ function lossConfirmer(
 }
 
 /** Returns a function that finds the first place where a scope reads a variable. */
-function readFinder(project: Project): (scope: TaskScope, name: string) => Span | undefined {
+function createReadFinder(project: Project): (scope: TaskScope, name: string) => Span | undefined {
   // Uses of a role with the same files share their answers.
   const finders = new Map<unknown, (name: string) => Span | undefined>();
   return (scope, name) => {
@@ -152,15 +154,15 @@ function readFinder(project: Project): (scope: TaskScope, name: string) => Span 
   };
 }
 
-type HostsByValue = ReadonlyMap<Variable, readonly HostLayers[]>;
+type HostsByWinner = ReadonlyMap<Variable, readonly HostLayers[]>;
 
 /**
  * Returns a function that groups hosts by the entry of the inventory that wins for them. Hosts whose winner is not in
  * `byName` are left out.
  */
-function valueGrouper(
+function createWinnerGrouper(
   byName: ReadonlyMap<string, readonly Variable[]>,
-): (hosts: readonly HostLayers[]) => (name: string) => HostsByValue {
+): (hosts: readonly HostLayers[]) => (name: string) => HostsByWinner {
   const byEntry = new Map(
     [...byName.values()].flat().map((variable) => [identifyEntry(variable.entry), variable]),
   );

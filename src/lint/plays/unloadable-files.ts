@@ -33,7 +33,7 @@ export const listUnloadableFiles = oncePerObject(
   (project: Project): ReadonlyMap<string, YamlFault> => {
     const { files } = project;
     const { realPath } = files;
-    const loaded = new Set(listLoadedPaths(project));
+    const loaded = new Set(listPossiblyLoaded(project));
     const playbooks = new Set([...listInvalidPlaybooks(project)].map(realPath));
     const faults = new Map<string, YamlFault>();
     const inKnownFolders = listProjectFiles(project).filter((path) =>
@@ -85,8 +85,11 @@ function listRoleFiles({ files }: Project, { use }: TaskScope): readonly string[
   return use ? roleParts.flatMap((part) => findRoleFiles(files, use.role, part, use.args)) : [];
 }
 
-/** The files that plays load. Where a template or a folder stands for several files, only those for Ansible count. */
-function listLoadedPaths(project: Project): readonly string[] {
+/**
+ * The files that plays may load. Unlike `isLoadedByPlay`, this does not ask whether a run gets to them. Where a
+ * template or a folder stands for several files, only those for Ansible count.
+ */
+function listPossiblyLoaded(project: Project): readonly string[] {
   const named = listNamedFiles(project).flatMap(({ paths, isTemplated }) =>
     isTemplated || paths.length > 1 ? paths.filter((path) => mayBeMeant(project, path)) : paths,
   );

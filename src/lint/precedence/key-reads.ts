@@ -7,7 +7,7 @@ import { expectsUnset, findReads, type NameRead } from '../../analysis/names/rea
 import { findSpellings } from '../../ansible/layers/spellings.js';
 import { openPlays } from '../../analysis/traces/open-plays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { memo, once } from '../../base/data/memo.js';
+import { once, oncePerKey } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import type { LintedFiles, LintedHosts } from '../inputs.js';
 import { listUsers } from '../../analysis/names/scope.js';
@@ -30,13 +30,12 @@ export function keyReadFinder(
 ): (variable: string, paths: readonly Keys[], hosts: readonly string[]) => KeyRead | undefined {
   const { nameInAnsible } = findSpellings(linted.resolved.inventory);
   const selectHostsAt = reachFinder(files, linted);
-  const readsByVariable = new Map<string, ReadonlyMap<string, readonly NameRead[]>>();
-  const indexByFirstKey = (variable: string): ReadonlyMap<string, readonly NameRead[]> =>
-    groupedBy(listNeeded(files, nameInAnsible(variable)), ({ keys }) => keys[0]?.key);
+  const indexReadsByFirstKey = oncePerKey((variable) =>
+    groupedBy(listUnguardedReads(files, nameInAnsible(variable)), ({ keys }) => keys[0]?.key),
+  );
   return (variable, paths, candidates) => {
     for (const keys of paths)
-      for (const read of memo(readsByVariable, variable, indexByFirstKey).get(keys[0] ?? '') ??
-        []) {
+      for (const read of indexReadsByFirstKey(variable).get(keys[0] ?? '') ?? []) {
         if (!needsPath(read, keys)) continue;
         // Through `hostvars`, a file can read the variables of any host.
         const hosts =
@@ -61,7 +60,7 @@ function needsPath({ keys }: NameRead, path: Keys): boolean {
  * Lists the reads of a variable that rely on their keys. If a file has `limits.disk is defined` or a default for
  * `limits.disk` anywhere, its reads of `limits.disk` and `limits.disk.size` are left out.
  */
-function listNeeded({ project, sources }: LintedFiles, name: string): readonly NameRead[] {
+function listUnguardedReads({ project, sources }: LintedFiles, name: string): readonly NameRead[] {
   const reads = findReads(project, name, sources);
   // Identifies the file of a read together with its first `length` keys.
   const identifyPath = ({ span, keys }: NameRead, length: number): string =>

@@ -48,8 +48,11 @@ export function exposeTarget(task: TaskStep, time: number, scope: Scope, target:
 }
 
 /**
- * The roles with variables that the target exposes. Ansible loads an import with the file or role that has it, so imports
- * come first.
+ * The roles with variables that the target exposes. The target is a role (`use`) or a file of tasks (`path`). Ansible
+ * loads an import with the file or role that has it, so imports come first. If the role `app` imports `db`:
+ *
+ *     include_role: {name: app, public: true}    gives `db`, which `isNested`, and then `app`
+ *     include_tasks: a.yml                       gives the same if `a.yml` imports `app`
  */
 function listExposures(
   step: TaskStep,
@@ -67,6 +70,7 @@ function listExposures(
   const links = use ? linksOf(project, play, use) : linksInFile;
   const imported = links ? listImports(project, play, links).map((call) => call.use) : [];
   const namedDirectly = new Set(use ? [use] : linksInFile?.calls.map((call) => call.use));
+  // `exposeRole` gives the `defaults` and `vars` that the play sees of a role: none for a private include.
   return (use ? [...imported, use] : imported)
     .map((role): Exposure => ({
       use: role,

@@ -57,8 +57,8 @@ export function includeVars(step: TaskStep): void {
   );
   // `loads.of(host)` has one load for each iteration, and the keys of `classes` are the distinct lists of loads.
   const loadsOfAllHosts = [...loads.classes.keys()].flat();
-  // The files that were found (`loaded`) make one write, and those that were not (`unread`) make another. The *change*
-  // of such a write is that part of a load.
+  // The files that were found make one write, and those that were not make another. `part` names the field of a load
+  // that the write takes its stacks from. The stack of one iteration becomes the `change` of an effect on a host.
   for (const part of ['loaded', 'unread'] as const) {
     const stacks = [...new Set(loadsOfAllHosts.flatMap((each) => each[part] ?? []))];
     if (stacks.length === 0) continue;
@@ -71,15 +71,16 @@ export function includeVars(step: TaskStep): void {
         return doubts ? { change, doubts: isKnown ? doubts : withDoubt(doubts) } : [];
       });
     const write = toWrite(step, listEffects, stacks);
+    if (part === 'unread') {
+      state.unread.push(write);
+      continue;
+    }
     // The loader of SOPS files may set its values as facts, which lose to the variables of a play.
-    if (part === 'loaded' && loadsFacts(step.task, interpreter.controller?.version))
-      state.loadedAsFacts.add(write);
-    if (part === 'unread') state.unread.push(write);
+    if (loadsFacts(step.task, interpreter.controller?.version)) state.loadedAsFacts.add(write);
     // The test says whether the write may set a name. `giveUp` answers for files that are too large to parse.
-    else
-      state.loaded.append(write, (name) =>
-        stacks.some((stack) => stack.giveUp?.(name) !== undefined || stack([name]).length > 0),
-      );
+    state.loaded.append(write, (name) =>
+      stacks.some((stack) => stack.giveUp?.(name) !== undefined || stack([name]).length > 0),
+    );
   }
 }
 
@@ -107,8 +108,9 @@ function load(step: TaskStep, variables: Variables, iteration: Iteration): Load 
   const { paths, gap, ...located } = findFiles(step, variables, iteration);
   const hasOwnMerging = nodeAt(args, 'hash_behaviour') !== undefined;
   const isKnown = located.isKnown && !hasOwnMerging;
-  // A layer with a `gap` has no variables, and may set any. `keep` is a cache, so equal loads share one stack.
-  const toUnread = (missed: Found['gap']): Stack | undefined =>
+  // `keep(owner, key, compute)` is a cache, so equal loads share one stack. A layer with a `gap` has no variables, and
+  // may set any.
+  const toUnreadStack = (missed: Found['gap']): Stack | undefined =>
     missed &&
     keep(missed, kind, () =>
       layers.stack([{ kind, from: node, condition: mayApply, gap: missed }]),
@@ -125,12 +127,12 @@ function load(step: TaskStep, variables: Variables, iteration: Iteration): Load 
       iteration,
       isKnown,
       loaded: paths.length > 0 ? files : undefined,
-      unread: toUnread(gap),
+      unread: toUnreadStack(gap),
     };
   // With `name`, the task sets one variable, which holds all that the files set.
   const holderName = resolveOne(variables, name, node);
   if (holderName.reach !== 'known')
-    return { iteration, isKnown, unread: toUnread(noteOpenName(step, name)) };
+    return { iteration, isKnown, unread: toUnreadStack(noteOpenName(step, name)) };
   const areFilesKnown = isKnown && paths.length > 0 && gap === undefined;
   // Whether the variable has the content of exactly one of the paths, and only a run knows which.
   const holdsOneFile =
@@ -144,6 +146,7 @@ function load(step: TaskStep, variables: Variables, iteration: Iteration): Load 
         holdsOneFile,
       },
     ]);
+    // The files are parsed only if the holder is among the names. Undefined `names` ask for all variables.
     return (names) => (names?.includes(holderName.text) === false ? [] : holderLayers());
   });
   return { iteration, isKnown, loaded };

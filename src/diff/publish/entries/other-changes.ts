@@ -49,7 +49,8 @@ function worksAgain({ old, new: current }: Both<Call>): boolean {
  * `gathering = explicit`.
  */
 function isOfGatheringSetting(calls: Both<Call>): boolean {
-  // `partsOfCall` has `gather_facts` only if facts may not be gathered, whether the play or the setting says so.
+  // `partsOfCall` has `gather_facts` only if facts may not be gathered, whether the play or the setting says so. The
+  // `args` of a call have it only if the play writes it, so they tell which of the two makes a side skip the facts.
   const skipsFacts = mapBoth(calls, (call) => partsOfCall(call).args.has('gather_facts'));
   const { module, args, step } = skipsFacts.old ? calls.old : calls.new;
   return (
