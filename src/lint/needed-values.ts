@@ -149,6 +149,7 @@ export function hasKeys({ value }: Entry): boolean {
 function afterExtending(lower: Survivors, step: Write<undefined>): Survivors {
   const { node, lowerKind } = step;
   const entries = listWritten(step).filter((entry) => !hasKeys(entry));
+  // A map adds nothing at this path, since its keys are judged at their own paths. Nor does an empty list.
   const addsNothing = node.kind === 'map' || (node.kind === 'list' && node.items.length === 0);
   if (addsNothing && lowerKind !== 'unknown') {
     pushAll(lower.redundant, entries);
@@ -158,6 +159,7 @@ function afterExtending(lower: Survivors, step: Write<undefined>): Survivors {
   pushAll(lower.needed, lower.choice?.writers ?? []);
   pushAll(lower.needed, entries);
   pushAll(lower.redundant, lower.choice?.repeaters ?? []);
+  // Here, a plain replacement is a value that is not known yet, and that keeps the lower one only if it is a map.
   lower.choice = isPlainReplacement(step) ? { node, writers: entries, repeaters: [] } : undefined;
   lower.blocksLowerMerge = true;
   return lower;

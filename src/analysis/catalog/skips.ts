@@ -64,7 +64,7 @@ export function findFalseCondition(step: Step, host: string): string | undefined
 
 /**
  * Lists the roles that a host skips because it has run them already. Call the returned function with each step in
- * order: it gives the skipped roles that lie between the previous step and this one.
+ * order: it gives the skipped roles that lie between the previous step and this one, and none for a handler.
  */
 export function openSkippedRoles(
   run: PlayRun,
@@ -72,6 +72,7 @@ export function openSkippedRoles(
   isListed: (role: Step) => boolean,
 ): (step: Step) => readonly Skipped[] {
   const roles = listSkippedRoles(run, host).filter(isListed);
+  // The index of the first role that has not been given out yet.
   let next = 0;
   return ({ time, isHandler }) => {
     const start = next;

@@ -82,8 +82,8 @@ export function listStops(run: PlayRun): readonly Stop[] {
   const gaps = new Map(indexGaps(run));
   const flushesWithStop = new Set<Flush>();
   const steps = listSteps(run.steps);
-  // `isListed` leaves out the roles of this tool, and the files that an include might load only because its name may be
-  // any at all.
+  // `isListed` leaves out the steps in the roles of this tool. It also leaves out the files behind an include whose
+  // name has no fixed text, such as `include_tasks: "{{ file }}"`.
   const listed = steps.filter(isListed);
   // `flushOf` gives the flush at which the step of a handler runs. The last flush has all handlers of the play.
   const finalHandlerSteps = listed.filter((step) => flushOf(step)?.isLast);
@@ -92,7 +92,8 @@ export function listStops(run: PlayRun): readonly Stop[] {
   const counterparts = findCounterparts(finalHandlerSteps.filter((step) => !isReplaced(step)));
   return listed.flatMap((step): readonly Stop[] => {
     const flush = flushOf(step);
-    // An earlier flush is one stop for all its handlers. It needs none if a `meta: flush_handlers` task stands for it.
+    // An earlier flush is one stop for all its handlers, made at the first of them. Its `step` is the start of the
+    // play. A flush that a `meta: flush_handlers` task causes needs no stop, since that task has one.
     if (flush?.isLast === false)
       return flush.meta === undefined && addIfNew(flushesWithStop, flush)
         ? [{ kind: 'flush', step: itemAt(steps, 0) }]

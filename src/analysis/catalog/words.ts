@@ -58,12 +58,15 @@ export function folderWord(name: string): string {
   return `folder ${name}`;
 }
 
-/** Anything beside a slash may be a folder, as in `cp certs/live .`, and so may a single word such as `conf.d`. */
+/**
+ * The words for the folders that a text may name. Anything beside a slash counts, so `cp certs/live .` gives `certs`
+ * and `live`. A text that is a single word, such as `conf.d`, counts too.
+ */
 function wordsOfFolders(text: string): Words {
   if (/^[\w.-]+$/.test(text)) return [folderWord(text)];
-  return (text.includes('/') ? (text.match(/[\w./-]+/g) ?? []) : []).flatMap((path) =>
-    path.includes('/') ? path.split('/').map(folderWord) : [],
-  );
+  if (!text.includes('/')) return [];
+  const tokens = text.match(/[\w./-]+/g) ?? [];
+  return tokens.flatMap((token) => (token.includes('/') ? token.split('/').map(folderWord) : []));
 }
 
 /** `path` is a real path. */
@@ -106,18 +109,18 @@ export const wordsIn = oncePerObject((project: Project): WordReader => {
     );
   /** The words for a file that a text names: its path, and if it may be a template, also what it reads. */
   const ofNamedFile = (path: string): Words =>
-    !liesIn(project, path, 'templates', 'files', 'plugins', 'other') ||
-    !files.readIf(path, isTemplated)
-      ? [wordOfPath(files.realPath(path))]
-      : ofTemplate(path);
+    liesIn(project, path, 'templates', 'files', 'plugins', 'other') &&
+    files.readIf(path, isTemplated)
+      ? ofTemplate(path)
+      : [wordOfPath(files.realPath(path))];
   /** The words of one string in the YAML file `from`. */
   const ofText = (text: string, isCode: boolean, from: string): Words => {
     const code = isCode ? text : codeIn(text);
-    // Whether the project has a file of this name.
-    const isFound = (name: string): boolean => findFilesNamedIn(basename(name), from).length > 0;
+    const hasFileNamed = (name: string): boolean =>
+      findFilesNamedIn(basename(name), from).length > 0;
     const paths = text.includes('.') ? findFilesNamedIn(text, from) : [];
     return [
-      ...(code === '' ? [] : wordsOfCode(code, text, formOf(text, isCode), isFound)),
+      ...(code === '' ? [] : wordsOfCode(code, text, formOf(text, isCode), hasFileNamed)),
       // `lookup('template', …)` renders a file wherever it lies.
       ...paths.flatMap((path) =>
         code.includes('template') ? ofTemplate(path) : ofNamedFile(path),
@@ -127,7 +130,7 @@ export const wordsIn = oncePerObject((project: Project): WordReader => {
     ];
   };
   /** Makes a cached reader of values, for strings with delimiters or for bare code. */
-  const reader = (isCode: boolean): ((node: Node) => Words) =>
+  const createValueReader = (isCode: boolean): ((node: Node) => Words) =>
     oncePerObject((node: Node) => {
       const texts = stringsIn([node], true);
       // `withSharedHosts` adds the variables of other hosts if an included file may read them through a local name.
@@ -138,11 +141,11 @@ export const wordsIn = oncePerObject((project: Project): WordReader => {
       const setsHost = !isCode && node.kind === 'map' && texts.includes('inventory_hostname');
       return [...new Set(setsHost ? [...words, ...anyOfOtherHosts] : words)];
     });
-  const ofValue = reader(false);
-  const ofCode = reader(true);
+  const ofTemplatedValue = createValueReader(false);
+  const ofBareCode = createValueReader(true);
   return {
     ofTemplate,
-    ofValue: (node, isCode) => (isCode ? ofCode : ofValue)(node),
+    ofValue: (node, isCode) => (isCode ? ofBareCode : ofTemplatedValue)(node),
     listIncluded: (path) => (files.readIf(path, hasInclude) ? listPaths(ofTemplate(path)) : []),
   };
 });
@@ -166,9 +169,9 @@ function readTemplate(
     }
     // A first line with `#jinja2:` may set other delimiters.
     const code = isCode || text.startsWith('#jinja2:') ? text : codeIn(text);
-    const isFound = (name: string): boolean =>
+    const hasFileNamed = (name: string): boolean =>
       !files.isInstalled(path) && findFilesNamedIn(basename(name), path).length > 0;
-    for (const word of wordsOfCode(code, text, isCode ? undefined : 'file', isFound))
+    for (const word of wordsOfCode(code, text, isCode ? undefined : 'file', hasFileNamed))
       words.add(word);
     if (readsFiles.test(code))
       for (const included of findFilesNamedIn(code, path)) paths.add(included);
@@ -265,16 +268,16 @@ function hasInclude(text: string): boolean {
 /**
  * The words of the Jinja in a text. `code` is that Jinja, without the text around it. Each name in it counts as a
  * variable, which needs no parser. The whole `text` is parsed only if it may read something that it does not spell out.
- * `isFound` says whether a name leads to a file of the project, whose words the caller then adds.
+ * `hasFileNamed` says whether a name leads to a file of the project, whose words the caller then adds.
  */
 function wordsOfCode(
   code: string,
   text: string,
   form: TemplateForm | undefined,
-  isFound: (name: string) => boolean,
+  hasFileNamed: (name: string) => boolean,
 ): Words {
   const isFixed = (name: string | undefined): boolean =>
-    name !== undefined && !isTemplated(name) && isFound(name);
+    name !== undefined && !isTemplated(name) && hasFileNamed(name);
   const statements = form && mayReadOpenly.test(code) ? parseText(text, form).statements : [];
   return [
     // Each name that follows no dot: `db` and `int` in `db.port | int`.
@@ -312,6 +315,7 @@ function wordsOfLookupCall(node: JinjaNode, isFixed: (name: string | undefined) 
   // The first argument is the plugin. `spellName` gives a term as text, with a template for each computed part.
   const [path = '', secondTerm] = node.args.positional.slice(1).map(spellName);
   if (secondTerm !== undefined) return wordsOfLookup(plugin, false);
+  // `lookup('file', name ~ '.pub')` reads only the files that fit `*.pub`, and not any file on the search path.
   return plugin === 'file' && isTemplated(path)
     ? [wordOfComputed('near', path)]
     : wordsOfLookup(plugin, isFixed(path));
@@ -326,6 +330,7 @@ export function wordsOfLookup(plugin: string, isFixed: boolean): Words {
   // else the patterns of the variables that hold its settings. `files` is `named` if its terms are paths.
   const { variables, files } = describeLookup(plugin);
   if (variables === 'rendered') return isFixed ? [] : unknownTemplate;
+  // A lookup that reads files may read any on the search path, unless its term names one, whose word the caller adds.
   const ofFiles = files === undefined || (isFixed && files === 'named') ? [] : [nearFile];
   if (typeof variables !== 'string') return [...variables.map(wordOfPattern), ...ofFiles];
   return [variables === 'unknown' ? anyByLookup : anyVariable, ...ofFiles];

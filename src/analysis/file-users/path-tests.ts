@@ -34,6 +34,7 @@ const partOfRole = /^(?:files|templates|vars|defaults|tasks|handlers)$/;
  */
 export function testForName(name: WrittenName, root: string, origins: Origins): PathTest {
   const { file, folders = searchedFolders } = name;
+  // `keys/` means the same as `keys`.
   const path = name.path.replace(/(?<=.)\/$/, '');
   if (isAbsolute(path)) return (target) => path === target || endsAlike(path, root, target);
   if (path.startsWith(inRole))
@@ -121,7 +122,7 @@ function belowAnyFolder(path: string): PathTest {
   const [, folder = '', subfolder = ''] = downwards.split('/');
   const fits = testForPattern(downwards.replaceAll('/', sep));
   if (partOfRole.test(subfolder)) return fits;
-  // Hide the name of a role in the target, so that it does not count as that folder.
+  // For the `folder` `nginx`, `roles/nginx` in the target is masked with a wildcard, so that the name does not fit it.
   return (target) =>
     fits(target.replace(`${sep}roles${sep}${folder}`, `${sep}roles${sep}${wildcard}`));
 }

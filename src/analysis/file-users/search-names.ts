@@ -75,9 +75,9 @@ export function createSearch(
           mayJoinTwoWords(project, literal, name, path) ||
           climbsHere(name)
         : mayNameFolder(name) && pathTestOf(name)(target);
-    // A source that ends in a template, such as `src: "{{ folder }}/{{ name }}"`, hardly copies a file of tasks. It
-    // counts for such a file only if it fits the path directly, or if it or a word with `../` names a folder such as
-    // `tasks`.
+    // A source that ends in a template, such as `src: "{{ folder }}/{{ name }}"`, hardly copies a file in `tasks`,
+    // `handlers` or `meta`. The last two conditions are the exceptions: the source or a climbing word spells out one of
+    // these folders, or the source fits the path without the help of any word.
     const isFarFetched = (name: WrittenName): boolean =>
       readsText(name) &&
       basename(name.path) === wildcard &&
@@ -185,6 +185,7 @@ function mayClimbTo(value: string, path: string): boolean {
 function fillIn(name: WrittenName, values: readonly string[]): readonly WrittenName[] {
   const { path, folders } = name;
   if (folders === undefined || values.length === 0) return [];
+  // Only a wildcard directly after a slash is replaced, one at a time: `keys/../other/ann.pub` in the example.
   return [...path.matchAll(new RegExp(`(?<=/)${wildcard}`, 'g'))].flatMap(({ index }) =>
     values.map((value) => ({
       ...name,

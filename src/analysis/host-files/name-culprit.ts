@@ -20,6 +20,7 @@ export function nameCulprit(engine: Engine, { culprit, place }: FileFailure): st
   if (code === givenName) return '';
   // The variable whose value is that template: `url` in the example.
   const owner = engine.findOwner(text);
+  // The owner is named only if the code is in another text than the rendered one, and if its name gives away no secret.
   const isInRenderedText = place?.text === text;
   const showsOwner =
     owner !== undefined && !isInRenderedText && isSpelledOut(engine, owner.name, place?.text);
@@ -49,7 +50,7 @@ export function showFailingCode(code: string): string {
       return isHarmless(literal.slice(1, -1), { before, after, namesSecret }) ? literal : "'…'";
     }),
   );
-  // The operation that fails is mostly the last one.
+  // Long code loses its middle. More of its end than of its start is kept, since mostly the last operation fails.
   return shown.length > maxLength ? `${shown.slice(0, 25)}…${shown.slice(26 - maxLength)}` : shown;
 }
 

@@ -95,7 +95,8 @@ export function traceVariable(tracer: Tracer, viewpoint: Viewpoint, name: string
   // A *layer* is one map of variables. Those of plays and roles rank below or above those of the inventory.
   const { below, above } = listLayers(step, host, [name]).possible;
   const layers = [...below, ...askView(viewpoint, (view) => view.listLayers(name)), ...above];
-  // The last layer that certainly replaces the variable. The layers below it cannot affect the value.
+  // The last layer that certainly replaces the variable. The layers below it cannot affect the value. Such a layer sets
+  // something, and either always applies without merging, or is known to replace with an unknown value (`hidesLower`).
   const winnerIndex = layers.findLastIndex(
     ({ condition, hidesLower, vars, combines }) =>
       vars.entries.length > 0 &&
@@ -258,6 +259,7 @@ const indexRepeats = oncePerObject(({ steps }: PlayRun): ReadonlyMap<Step, numbe
 
 /** Gives an argument one spelling. To a module, `yes` and `true` are the same, and so are `80` and `"80"`. */
 function withPlainSpelling(node: Node, key: string): Node {
+  // YAML reads `mode: 0644` as an octal number, which means the same as `"0644"`.
   if (key === 'mode' && node.kind === 'int')
     return textAt(node, node.value.toString(8).padStart(4, '0'));
   if (isSensitive(node) || !/^(?:bool|int|string)$/.test(node.kind) || !('value' in node))
@@ -352,8 +354,9 @@ function traceLayer(tracer: Tracer, viewpoint: Viewpoint, name: string, layer: P
       if (!isChosen) return traced;
       // A layer of the kind `host` comes from the inventory, and its `name` is the group that the host may join.
       const chosenName = (kind === 'host' ? layer.name : undefined) ?? file.replace(/\.ya?ml$/, '');
-      // In a list that has a `formula`, only the formula is compared, so this list compares like `traced` alone. Its
-      // other inputs let a review name what has changed, as in `port in Debian.yml`.
+      // In a list of inputs that has a `formula`, only the formula is compared. So `labelled` differs between two
+      // revisions exactly if `traced` does. Its first two items only let a review name what has changed, as in
+      // `port in Debian.yml`.
       const labelled = [decisive(label, keyOfValue(node)), traced, formula('', [traced])];
       return [decisive('', chosenName), labelled];
     }),

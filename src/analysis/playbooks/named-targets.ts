@@ -38,6 +38,7 @@ export function listNamedTargets(
   isWanted: (name: string) => boolean,
 ): readonly NamedTarget[] {
   const { files } = project;
+  // Only one alternative of `namesGroup` captures, so joining the captures gives the name.
   const mayName = (text: string): boolean =>
     text.includes('group') &&
     [...text.matchAll(namesGroup)].some((match) => isWanted(match.slice(1).join('')));
@@ -61,7 +62,9 @@ export function listPatternParts(play: Play): readonly Spanned<string>[] {
     if (node.kind !== 'string' || isTemplated(node.value)) return [];
     const text = { value: node.value, span: node };
     return splitPattern(text).map(({ value, span }) => {
-      const signLength = Number(value.startsWith('!') || value.startsWith('&'));
+      const signLength = /^[!&]/.test(value) ? 1 : 0;
+      // `splitPattern` adds the offsets within the value to `node.start`. `wordSpan` wants these offsets alone, and
+      // finds the true place even if the value is in quotes.
       const range = { start: span.start - node.start + signLength, end: span.end - node.start };
       return { value: value.slice(signLength), span: wordSpan(text, range) };
     });
@@ -75,9 +78,7 @@ function listInPatterns({ plays }: Project): readonly NamedTarget[] {
   return plays.flatMap((play) => {
     const parts = listPatternParts(play).flatMap((part) => {
       const name = namedPart.exec(part.value)?.[1];
-      return name === undefined
-        ? []
-        : { name, span: wordSpan(part, { start: 0, end: name.length }) };
+      return name ? { name, span: wordSpan(part, { start: 0, end: name.length }) } : [];
     });
     return withNeighbours(parts.map((part) => ({ ...part, how: 'pattern', play })));
   });

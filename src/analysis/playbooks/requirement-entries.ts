@@ -40,7 +40,8 @@ export const readRequirements = oncePerObject((root: Node): readonly Requirement
 function readRole(node: Node): Requirement {
   const nameNode = nodeAt(node, 'name') ?? nodeAt(node, 'role');
   const sourceNode = nodeAt(node, 'src');
-  // Either key stands in for the other, and a plain string for both.
+  // If `src` or `name` is missing, the other key stands in for it. An entry that is a plain string stands for both, so
+  // `acme.web,1.2.0,proxy` gives the source `acme.web`, the version `1.2.0` and the name `proxy`.
   const [source = '', version = ''] = splitEntry(sourceNode ?? nameNode ?? node);
   const [written = '', , alias] = splitEntry(nameNode ?? sourceNode ?? node);
   const name = alias ?? nameOfRepository(written);
@@ -52,14 +53,17 @@ function readCollection(node: Node): Requirement {
   const [written = '', revision] = splitEntry(nodeAt(node, 'name') ?? server ?? node);
   const [location = ''] = splitEntry(server);
   const name = nameOfRepository(written);
-  // Such as `acme-web-1.2.0.tar.gz` and `acme.web:1.2.0`.
-  const [, namespace, shortName, inName] = /^(\w+)[-.](\w+)[-:]([<>=!]*\d.*)$/.exec(name) ?? [];
-  const versionInName = [inName, revision].filter(Boolean).join(',');
+  // The name may end with a version, as in `acme-web-1.2.0.tar.gz` and `acme.web:1.2.0`. Both give the name `acme.web`.
+  const [, namespace, shortName, versionSuffix] =
+    /^(\w+)[-.](\w+)[-:]([<>=!]*\d.*)$/.exec(name) ?? [];
+  // A version after a comma is split off as `revision`. So `acme.web:>=1.0,<2.0` has its range in two parts.
+  const writtenVersion = [versionSuffix, revision].filter(Boolean).join(',');
   return {
     type: 'collection',
-    name: inName === undefined ? name : `${namespace}.${shortName}`,
-    version: readVersion(node) ?? (versionInName || undefined),
-    source: `${location} ${inName === undefined ? written : written.replaceAll(inName, '')}`,
+    name: versionSuffix === undefined ? name : `${namespace}.${shortName}`,
+    version: readVersion(node) ?? (writtenVersion || undefined),
+    // The version is removed from the source, so that a new version does not count as a new source too.
+    source: `${location} ${versionSuffix === undefined ? written : written.replaceAll(versionSuffix, '')}`,
     node,
   };
 }

@@ -43,6 +43,7 @@ export function guessRole(files: ProjectFiles, name: string, search: RoleSearch)
     return undefined;
   const [tracked, secondOfName] = listTrackedRoles(files, name, search);
   const role = tracked ?? guessEnclosingRole(files, name, search);
+  // There is no guess if no role was found, if no setting would make Ansible find it, or if two roles have the name.
   if (role?.needs === undefined || secondOfName !== undefined) return undefined;
   // The role may still be meant to be installed, by requirements elsewhere in the project.
   const { requirements, isComplete } = indexProject(files, folder.root);
@@ -146,6 +147,7 @@ function indexProject(files: ProjectFiles, root: string): ProjectIndex {
     const contentFolders: string[] = [];
     const enters = (folder: string): boolean => {
       if (roleContent.test(folder)) contentFolders.push(folder);
+      // Collections that Git ignores are installed ones, and hold no tracked role.
       return basename(folder) === 'ansible_collections'
         ? !isIgnored(folder)
         : !hasName(folder, /^(?:templates|files|tests|molecule)$/);
@@ -197,7 +199,8 @@ function isForeign({ all, system }: ProjectFiles, path: string, folder: Playbook
   const ownFolders = [folder.path, system.realPath(folder.config.start)];
   const isOtherProject = (parent: string): boolean =>
     system.kindOf(join(parent, 'ansible.cfg')) === 'file' ||
-    // A folder named `test`, or one with an inventory, counts too, unless it holds one of the inventories in use.
+    // Without an `ansible.cfg`, a folder is another project if it is named `test` or has an inventory. A folder that
+    // holds an inventory of this run never is.
     (!folder.inventoryFolders.some((inUse) => isWithin(parent, system.realPath(inUse))) &&
       (hasName(parent, /^test$/) || hasOwnInventory(all, parent)));
   return pathAndParents(dirname(path))

@@ -8,6 +8,9 @@
  * that fit `setup-*.yml` are candidates. If the name may lead to a file that is not listed, the result also has a
  * `gap`, a note that says so.
  *
+ * `findNamed` is for the name in a task, `findFirst` for a loop over `first_found`, and `findInFolder` for the `dir` of
+ * `include_vars`. `findSearch` is for a caller that also needs the terms of a `first_found`.
+ *
  * Most functions take a `step`, which is the task at one place of a run, and the `variables` that the host has there.
  */
 import { dirname, join } from 'node:path';
@@ -39,7 +42,7 @@ interface LookupResult extends Found {
 
 /** The files that an include, `template` or `copy` names. `written` is the name before its templates are evaluated. */
 export function findNamed(step: Step, variables: Variables, written: string): Found {
-  const search = searchAsLookup(step, variables, written);
+  const search = followLookupCall(step, variables, written);
   if (search !== undefined) return search;
   const { project } = step.run;
   return joinFound(
@@ -101,7 +104,7 @@ export function findSearch(
   variables: Variables,
   written: string,
 ): LookupResult | undefined {
-  const search = searchAsLookup(step, variables, written);
+  const search = followLookupCall(step, variables, written);
   return search?.gap ? undefined : search;
 }
 
@@ -109,9 +112,9 @@ export function findSearch(
 export function findFirst(step: Step, variables: Variables, loop: Entry): Found | undefined {
   if (/^with_(?:ansible\.builtin\.)?first_found$/.test(loop.key)) {
     const terms = itemsOf(follow(variables, loop.value));
-    return searchTerms(step, variables, terms, subfolderOfSearch(step));
+    return pickFirstFound(step, variables, terms, subfolderOfSearch(step));
   }
-  return searchAsLookup(step, variables, textOf(loop.value) ?? '');
+  return followLookupCall(step, variables, textOf(loop.value) ?? '');
 }
 
 /** The folder in which `first_found` looks, which depends on the action. */
@@ -123,11 +126,15 @@ function subfolderOfSearch(step: Step): string {
  * The terms and the files of a text that is one call of `first_found`; undefined for any other text. In such a call,
  * older versions of Ansible search `files/` whatever the action is, so that folder counts too.
  */
-function searchAsLookup(step: Step, variables: Variables, text: string): LookupResult | undefined {
-  const terms = readLookup(step, variables, text);
+function followLookupCall(
+  step: Step,
+  variables: Variables,
+  text: string,
+): LookupResult | undefined {
+  const terms = readTermsOfLookup(step, variables, text);
   if (terms === undefined) return undefined;
   const results = [...new Set([subfolderOfSearch(step), 'files'])].map((subfolder) =>
-    searchTerms(step, variables, terms, subfolder),
+    pickFirstFound(step, variables, terms, subfolder),
   );
   const { paths, gap } = joinFound(results);
   return {
@@ -146,7 +153,7 @@ const lookupCall =
  * The terms of a text that is one call of `first_found`; undefined for any other text. Terms that come from a variable
  * keep their templates.
  */
-function readLookup(
+function readTermsOfLookup(
   { node }: Step,
   variables: Variables,
   text: string,
@@ -158,6 +165,7 @@ function readLookup(
   // A single variable holds all terms. Anything else is the list of the terms.
   const written = templateAt(node, /^\s*\w+\s*$/.test(code) ? `{{${code}}}` : `{{ [${code}] }}`);
   const terms = follow(variables, written);
+  // `follow` leaves a text if the terms are not written as a list or map in a variable. That text is evaluated.
   const value = terms.kind === 'string' ? nodeOf(variables.evaluate(written)) : terms;
   return value && itemsOf(value).flatMap(itemsOf);
 }
@@ -199,7 +207,7 @@ function listNames(variables: Variables, terms: readonly Node[]): readonly strin
  * `["os-{{ os }}.yml", default.yml, other.yml]` where only a run knows `os`. The result is each `os-*.yml` and
  * `default.yml`, and it is known only if no `os-*.yml` exists.
  */
-function searchTerms(
+function pickFirstFound(
   step: Step,
   variables: Variables,
   terms: readonly Node[],
@@ -219,6 +227,7 @@ function searchTerms(
     // and `open` if any file can.
     const isPassedOver = files.length === 0 && name.reach !== 'open';
     const isPicked = files.length > 0 && name.reach === 'known';
+    // The choice stays known while each name is certainly passed over or picked, and only one file has come up.
     isKnown &&= (isPassedOver || isPicked) && paths.size <= 1;
     // The name may lead to files that were not listed: anywhere, outside the project, or beyond a limit.
     if (name.reach === 'open' || located.isOutside === true || located.isCut === true)

@@ -12,7 +12,7 @@
  * that are alike.
  */
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { memo, oncePerObject } from '../../base/data/memo.js';
+import { oncePerObject } from '../../base/data/memo.js';
 import { reachableFrom } from '../../base/data/reachable.js';
 import type { ReadInventory } from '../../ansible/output/read-back.js';
 import type { NamePattern } from '../jinja/name-pattern.js';
@@ -100,9 +100,10 @@ const asPossible = oncePerObject((join: Join): Join => ({ ...join, isCertain: fa
 function addJoinsOfPlay(before: Membership, viewpoint: Viewpoint): Membership {
   const { run } = viewpoint.step;
   const joins: Join[] = [];
-  // This visits the latest join first. Returning false asks for all of them.
-  visitChanges(run.joins, viewpoint, (join, isCertain) => {
-    joins.push(isCertain || !join.isCertain ? join : asPossible(join));
+  // `visitChanges` gives the latest join first, and goes on as long as the callback returns false. A join stays certain
+  // only if its task has certainly run on the host by this step.
+  visitChanges(run.joins, viewpoint, (join, hasCertainlyRun) => {
+    joins.push(join.isCertain && !hasCertainlyRun ? asPossible(join) : join);
     return false;
   });
   const ofHost = [...before.joins, ...joins.reverse()];
@@ -165,8 +166,9 @@ export function toMembership(
   if (withRepeats.length + required.length === 0) return noMembership;
   const byKey = new Map<string, Join>();
   for (const join of withRepeats) {
-    const earlier = memo(byKey, keyOfJoin(join), () => join);
-    if (join.isCertain && !earlier.isCertain) byKey.set(keyOfJoin(join), join);
+    const key = keyOfJoin(join);
+    const earlier = byKey.get(key);
+    if (!earlier || (join.isCertain && !earlier.isCertain)) byKey.set(key, join);
   }
   const joins = [...byKey.values()];
   const certain = joins.filter(({ isCertain }) => isCertain);
@@ -220,6 +222,7 @@ function mayHaveGained(step: Step, group: string): boolean {
         hosts.matcher().fits({ ...created, parents: [], isCertain: false }, name)
       : canCreate(created, name);
   return mayHaveCreated(step, `changed ${group}`, (created) => {
+    // `all` changes only with a new host. `ungrouped` may gain a new host, or lose a host that joins any group.
     if (group === 'all') return created.kind === 'host';
     if (group === 'ungrouped') return true;
     return (

@@ -45,7 +45,8 @@ function situationAt(viewpoint: Viewpoint): Situation<Value> {
     host() {
       // `world` is set if made-up hosts stand in for those of an unreadable inventory. They have no real name.
       if (hosts.world && sharing.ask(isStandInName, host)) return undefined;
-      // Neither has `noHost`, used while a play is loaded, nor `otherHost`, which is any host outside the inventory.
+      // Two placeholders have no name either: `noHost`, used while a play is loaded, and `otherHost`, which is any host
+      // outside the inventory.
       // `ask(String, host)` gives the name, and records that the result depends on it, so that no other host shares it.
       return [noHost, otherHost].includes(sharing.ask(String, host)) ? undefined : host;
     },
@@ -91,7 +92,8 @@ function describePlay(step: Step): PlaySituation<Value> {
 /** The hosts of the play in their order, if that is certain. It assumes that no host has failed. */
 function readPlayHosts({ run }: Step): Value | undefined {
   const { hosts, takesVisible } = run.interpreter;
-  // The hosts at the start of the play's list, as far as their order is known.
+  // Both functions give the hosts at the start of the play's list, as far as their order is known. `listFirstHosts` is
+  // empty if `serial` or the strategy may let another host go first, which cannot happen with a single host.
   const orderedHosts = run.listHosts().size === 1 ? run.listInOrder() : run.listFirstHosts();
   // With `takesVisible`, a source of the inventory that was not read is assumed to add no hosts.
   const mayHaveMore =

@@ -193,8 +193,11 @@ function findGivenFact(context: ScopeContext, scope: TemplateScope, name: string
 
 /**
  * Whether a template gets Ansible's value of a name, whatever the host's variables say. `isSetOnTop(name, place)` says
- * whether Ansible sets the name above all variables in that place: `groups` everywhere, `play_hosts` in any task, and
- * `role_name` only in a role. So `role` covers all such names.
+ * whether Ansible sets the name above all variables in that place. Each place has the names of the place before it:
+ *
+ *     hostvars    `groups` and the like
+ *     task        also `play_hosts` and the like
+ *     role        also `role_name` and the like, so this asks whether a name is on top anywhere
  */
 export function isMagic({ isTask, variables }: TemplateScope, name: string): boolean {
   if (!isOwnName(name)) return false;
@@ -299,6 +302,7 @@ export function describeUnset(
       kind: 'run-time',
       message: `\`${name}\` is only set while a play runs, by default from the setting \`${settingKey}\``,
     };
+  // For a task, `ansible_host` defaults to the name of the host.
   return isTask && name === 'ansible_host' && !hasAlias(name, variables)
     ? host
     : findRunTimeObstacle(name, isTask ? variables : undefined);

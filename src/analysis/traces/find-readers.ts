@@ -99,10 +99,11 @@ export function maySee({ step, spans }: Reader, host: string): boolean {
   if (step.isLoading || step.kind === 'play') return true;
   const hasRead = (when: Node | undefined): boolean =>
     when !== undefined && spans.some((span) => encloses(when, span));
+  // A read in the `when` of a block around the task always counts.
   if (step.task?.blocks.some((block) => hasRead(nodeAt(block, 'when')))) return true;
   const onlyInheritedCount = step.task === undefined || hasRead(nodeAt(step.node, 'when'));
-  // *Doubts* are the conditions that only a run decides, or undefined if the host certainly skips the step. A step
-  // without its task has only its inherited conditions. The cast is safe, since the other branch has each such step.
+  // *Doubts* are the conditions that only a run decides, or undefined if the host certainly skips the step. Removing
+  // the task from the step leaves only the inherited conditions.
   const doubts = onlyInheritedCount
     ? findDoubts({ ...step, task: undefined }, host)
     : findTaskDoubts(step as TaskStep, host);
@@ -119,8 +120,9 @@ function listCandidates(
   only: Source | undefined,
 ): readonly Candidate[] {
   const { project, keep } = run.interpreter;
-  // `keep(owner, key, compute)` caches a result. This empty object is the owner for one name and file, in all plays.
-  // Below it, `keyOfFiles` is equal for the steps that have the same templates and variables files.
+  // `cache` is an empty object that all plays share for this name and file. It only serves as the owner under which
+  // `keep` stores the results of `listInFiles` and `mayRead`. `keyOfFiles` is equal for the steps that have the same
+  // templates and variables files.
   const cache = keep(project, `reads ${name} ${only?.path ?? ''}`, () => ({}));
   const listInFiles = (step: Step): readonly Span[] =>
     keep(cache, keyOfFiles(step), () => readsInTemplatesAndVars(project, step, name, only));

@@ -97,7 +97,8 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
 /**
  * The groups of an ordinary inventory are compared as tags. This turns the change of such a tag back into that of a
  * group: its `order` becomes `depth`, and any other key becomes `parents`. It drops the changes of `listed`, because a
- * play does not notice whether a group lists a host or has it through a child.
+ * play does not notice whether a group lists a host or has it through a child. If a host joins through several child
+ * groups (`tags`), only the first is kept, which is the group that lists the host.
  */
 function asGroupChange({ keys: [key], tags, ...change }: Change): readonly Change[] {
   if (key === 'listed') return [];

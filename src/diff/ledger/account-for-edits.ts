@@ -64,7 +64,7 @@ export function accountForEdits(request: LedgerRequest): Ledger {
   const filesWithoutUnits: ChangedFile[] = [];
   const renames = request.evidence.flatMap(({ renamed }) => renamed);
   const changed = joinRenamed(request.changed, renames).filter((file) => differs(files, file));
-  // A file is skipped, judged as one that nothing uses, or sorted into one of these two collections.
+  // A file is skipped, judged as one that nothing uses, or put into `filesWithUnits` or `filesWithoutUnits`.
   for (const file of changed) {
     const paths = [files.new.system.realPath(file.new), files.old.system.realPath(file.old)];
     const isListed = [file.new, file.old].some((path) =>
@@ -74,6 +74,7 @@ export function accountForEdits(request: LedgerRequest): Ledger {
     if (isListed || paths.some(evidence.isSource)) continue;
     // A file has no kind if nothing is known to use it. The kind `content` is for a file that tasks copy or render.
     const [kind] = paths.flatMap((path) => evidence.kindOf(path) ?? []);
+    // An `ansible.cfg` in which only comments and blank lines change needs no fate.
     if (kind === 'settings' && file.new.endsWith('.cfg') && haveSameSettings(files, file)) continue;
     if (kind === undefined) {
       if (!request.claimed.has(file.new))
@@ -168,14 +169,15 @@ function findMovedFiles(
   return new Set(
     [...byDigest.old].flatMap(([digest, removed]) => {
       const added = byDigest.new.get(digest);
-      return added === undefined ? [] : [...removed, ...added];
+      return added ? [...removed, ...added] : [];
     }),
   );
 }
 
 /**
- * The edits whose fate is of this `kind`, by file and position. A key that is listed on the new side of a file is not
- * listed again for the old one.
+ * The edits whose fate is of this `kind`, sorted by file and position. An edited value, such as `environment.DEBUG`, is
+ * judged once on each side, but is listed only once. `judged` has the leaves of the new side first, so that side is
+ * kept if it has the key. `newPathOf` makes the two sides of a renamed file count as one file.
  */
 function listEdits(
   judged: readonly Judged[],

@@ -122,10 +122,11 @@ function describeTask(merged: MergedReview, sign: Sign, task: JoinedTask): Entry
  */
 function countShownLines(task: JoinedTask): number {
   if (!task.isEdited) return 20;
-  // `isOfItems` says that only some items of the loop start or stop, and these are all shown.
-  const listsItems =
+  // `isOfItems` says that only some items of the loop start or stop, and these are all shown. A task that starts or
+  // stops as a whole lists its items in lines without a sign.
+  const listsWholeLoop =
     startsOrStops(task) && !task.isOfItems && task.lines.every(({ sign }) => sign === ' ');
-  return listsItems && task.lines.length > 4 ? 3 : Infinity;
+  return listsWholeLoop && task.lines.length > 4 ? 3 : Infinity;
 }
 
 /** One entry for several tasks with the same cause. It counts them, and shows the lines that they share. */
@@ -136,11 +137,12 @@ function describeGroup(merged: MergedReview, sign: Sign, group: Group<JoinedTask
   const names = group.map((task) =>
     task.name === undefined ? nameModule(task) : `"${shorten(task.name, 40)}"`,
   );
-  // Tasks that start or stop have different arguments, and share at most an edited `when`.
-  const shared = startsOrStops(first)
+  // Tasks that start or stop have different arguments. They share at most an edited `when` that they all inherit
+  // (`inheritedCondition`), which is then the first of their lines.
+  const sharedLines = startsOrStops(first)
     ? first.lines.slice(0, first.inheritedCondition === undefined ? 0 : 1)
     : first.lines;
-  const inline = inlineOf(shared);
+  const inline = inlineOf(sharedLines);
   const guards = keepShared(group.map((task) => task.guards));
   const labels = keepShared(group.map(({ uses }) => listLabels(uses)));
 
@@ -150,15 +152,16 @@ function describeGroup(merged: MergedReview, sign: Sign, group: Group<JoinedTask
       describeStatus(merged, group),
       inline,
       // Added tasks show the `when` (`guards`) and the labels, such as "rescue", that all of them have.
-      ...(first.status === 'added' && shared.length === 0
+      ...(first.status === 'added' && sharedLines.length === 0
         ? describeWays([{ hosts: [], conditions: guards, guards, labels }], false)
         : []),
       aside(nameSome(names)),
+      // Tasks at several places show no place. If they start or stop, they show their playbooks instead.
       countPlaces(group) === 1
         ? at(first.place)
         : aside(startsOrStops(first) ? nameSome(group.flatMap(({ playbooks }) => playbooks)) : ''),
     ]),
-    ...(inline ? [] : shared).map(showLine),
+    ...(inline ? [] : sharedLines).map(showLine),
     ...[explain(first)].filter(Boolean).map(remark),
   ];
 }
@@ -214,5 +217,6 @@ export function describeExpected(name: string): string {
 /** The cell for a single short line, which then stands beside the name of its task and not below it. */
 function inlineOf([only, second]: readonly ChangeLine[]): Cell | undefined {
   if (!only || second || only.isRemark || only.text.length > maxInline) return undefined;
+  // A line with `+` or `-` qualifies only if it has a `key`, the argument or keyword that it is about.
   return only.sign === ' ' || only.key ? value(`${only.sign} ${only.text}`.trim()) : undefined;
 }

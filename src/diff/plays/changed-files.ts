@@ -119,6 +119,7 @@ function onlySwitchesInventory(sides: Both<PlaySide>, file: ChangedFile): boolea
       configured.every((setting) => sources.some((source) => isNamedBy(system, [setting], source)))
     );
   });
+  // If a source was not read, the comparison of the inventories cannot have shown all that the switch changes.
   return (
     namesComparedSources.old === namesComparedSources.new &&
     sides.old.unreadSources.length + sides.new.unreadSources.length === 0
@@ -140,6 +141,7 @@ function pairCopies(sides: Both<PlaySide>): readonly ChangedFile[] {
 
 /** Whether a path is a link that leads to the same folder on both sides, or to the same place in each copy. */
 function leadsToSameFolder(sides: Both<PlaySide>, file: ChangedFile): boolean {
+  // Each side gives its target in two spellings: as an absolute path, and relative to the root of its copy.
   const targets = mapBoth(sides, ({ files, root }, key) => {
     if (files.system.kindOf(file[key]) !== 'folder') return [];
     const target = files.system.realPath(file[key]);
@@ -167,6 +169,7 @@ function listAllFiles(system: System, start: string): readonly string[] {
     for (const name of system.listFolder(folder) ?? []) {
       const path = join(folder, name);
       if (files.length + folders.length > maxEntries) return files;
+      // `.git` is skipped even below `files/`, where `isInToolFolder` does not look.
       if (name === '.git' || isInToolFolder(relativePath(start, path))) continue;
       const isFolder = system.kindOf(path) === 'folder' && system.realPath(path) === path;
       if (isFolder) folders.push(path);

@@ -58,6 +58,7 @@ function layOutChangedLines(
   // The cases go by the number of changed lines: none, one, two, and more.
   const [first, second, third] = lines;
   if (first === undefined) {
+    // No line differs. What remains is another type, as with `80` and `"80"`, or the newline at the end.
     if (types.old !== types.new) return [line(' ', [label, `${types.old} → ${types.new}`])];
     return nameOf(shown.old) === nameOf(shown.new)
       ? []
@@ -81,9 +82,11 @@ function layOutChangedLines(
 /** Whether only trailing spaces differ, which a reader could not see in the lines. */
 function changesOnlyLineEnds(lines: readonly ChangeLine[]): boolean {
   // The old text is all lines but those with `+`, and the new text all but those with `-`.
-  const [old = '', current = ''] = ['+', '-'].map((signOfOtherSide) =>
-    lines.flatMap(({ sign, text }) => (sign === signOfOtherSide ? [] : `${text}\n`)).join(''),
-  );
+  const textWithout = (droppedSign: ChangeLine['sign']): string =>
+    lines.flatMap(({ sign, text }) => (sign === droppedSign ? [] : `${text}\n`)).join('');
+  const old = textWithout('+');
+  const current = textWithout('-');
+  // The lookbehind lets a match start only at the first of several blanks, which keeps the search linear.
   const trim = (text: string): string => text.replaceAll(/(?<![ \t])[ \t]+\n/g, '\n');
   return old !== current && trim(old) === trim(current);
 }

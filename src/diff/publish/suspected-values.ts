@@ -36,6 +36,7 @@ export function findSuspectedValues(
   files: readonly EditedFile[],
   exposedByInventory: readonly SideKey[],
 ): readonly ReplacedText[] {
+  // Reads either the edited `group_vars` and `host_vars` of the inventory, or else all other edited files.
   const readFiles = (isOfInventory: boolean): Both<readonly Leaf[]> =>
     mapBoth(sides, (side, key) =>
       files
@@ -119,6 +120,7 @@ function listLeaves(node: Node, path: string, isVariable: boolean): readonly Lea
     return node.entries.flatMap(({ key, value }) =>
       listLeaves(value, `${path}\n${key}`, isVariable || holdsVariables(path, key)),
     );
+  // A node without a text of its own, such as null, is identified by its path.
   const identity = 'value' in node ? String(node.value) : path;
   if (isRedacted(node) || isSensitive(node)) return [{ kind: 'encrypted', path, identity }];
   return [{ kind: isVariable && 'value' in node ? 'variable' : 'other', path, identity }];
@@ -142,7 +144,7 @@ function keepReplacedByReference(
     otherSide.filter(({ identity }) => holdsTemplate(identity)),
     ({ path }) => path,
   );
-  // The names of the inventory's variables that hold an encrypted value. The name is the first key of a path.
+  // The names of the inventory's variables that hold an encrypted value: `db` for the path `\ndb\npassword`.
   const encryptedNames = once(
     () =>
       new Set(

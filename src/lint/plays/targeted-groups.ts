@@ -21,6 +21,8 @@ import { firstOfEach } from '../../base/data/distinct.js';
 
 /** Returns a function that finds a play that targets a group, or a task that fills or reads it. */
 export function findTargets({ project, text }: VarsUse): (group: string) => Span | undefined {
+  // The parts of the `hosts` of all plays: `web*` and `db` for `web*:!db`. A regular expression after `~` stays whole.
+  // A part without a letter or digit, such as `*`, relies on no group in particular, and is dropped.
   const patterns = once(() =>
     project.plays.flatMap(({ node }) =>
       stringsAt(node, 'hosts')
@@ -31,7 +33,8 @@ export function findTargets({ project, text }: VarsUse): (group: string) => Span
         .map((part) => ({ span: node, matches: compilePart(part) })),
     ),
   );
-  // Maps each word to the first line that has it beside `groups` or `group_names`.
+  // Finds the lines with a read such as `groups.web`, `groups['web']` or `'web' in group_names`, and maps each word of
+  // these lines to the first line that has it. Any such word is taken for the name of a group.
   const firstReads = once(() => {
     const byWord = new Map<string, Span>();
     for (const line of text.findLines(/\bgroups *[[.]|\bin +group(?:s|_names)\b/))

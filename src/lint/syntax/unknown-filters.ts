@@ -51,8 +51,10 @@ export function findUnknownFilters(
       if (text.form === 'file' && !text.usage.isReached()) continue;
       const span = spanOfNode(text, plugin);
       // A `when` on the version of Ansible may keep the name from the versions that lack it.
+      // The `when` of a template file is that of the task which renders it.
       const place = text.form === 'file' ? text.usage.task?.node : span;
       if (place !== undefined && isForOtherVersion(project, wrong, place)) continue;
+      // One place may be listed several times. It gets one finding, which is a certain failure if any of them is.
       const key = `${keyOfRealSpan(project, span)} ${wrong.word}`;
       if (findings.get(key)?.isCertainFailure === true) continue;
       const isCertainFailure = isWrongInAllVersions(wrong) && failsWithText(project, text);

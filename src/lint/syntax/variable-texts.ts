@@ -49,7 +49,7 @@ export function listLoadedVariables(
     ...[...maps].flatMap(({ entries }) =>
       entries.map((entry) => toVariable(entry.key, entry, () => true)),
     ),
-    // With them, a value of the inventory counts as loaded if it wins on some host.
+    // With known `hosts`, a value of the inventory counts as loaded if it wins on some host.
     ...(hosts ? listTemplated(hosts).values : []).map(({ name, entry, listHosts }) =>
       toVariable(name, entry, () => listHosts().length > 0),
     ),
@@ -74,7 +74,7 @@ export function listVariableTexts(
   const answers = new Map<string, boolean>();
   const isRead = (name: string): boolean =>
     memo(answers, name, () => {
-      // Variables may read each other in a circle.
+      // Variables may read each other in a circle. This provisional answer ends the recursion through `isEvaluated`.
       answers.set(name, false);
       // Ansible itself reads its settings.
       if (name.startsWith('ansible_')) return true;

@@ -82,8 +82,10 @@ function isPartOfValue(item: Item, { tail, rest }: CutText): boolean {
   if (classifyName(key) !== undefined) return rest !== 'prose' || tail !== '#';
   // A comment of several words, or a variable that is commented out, as in `a=1#b=2`.
   if (rest === 'prose' || /^#+[a-z]\w*=/.test(tail)) return false;
-  // An address or a port has no `#`, so only the variables after it can be missed.
-  return !/^ansible_(?:ssh_)?(?:host|port)$/.test(key) || (rest === 'variables' && tail !== '#');
+  // An address or a port never has a `#`. It is reported only if variables are lost, as in `ansible_port=22#x a=1`.
+  // After a lone `#`, these variables count as commented out.
+  const isAddressOrPort = /^ansible_(?:ssh_)?(?:host|port)$/.test(key);
+  return !isAddressOrPort || (rest === 'variables' && tail !== '#');
 }
 
 function describeCut(value: string, { tail, rest }: CutText): Loss {

@@ -81,6 +81,7 @@ function describeError(error: Diagnostic): YamlFault | undefined {
   const { code, span, message, help = 'correct the syntax' } = error;
   const wording = wordings[code];
   if (wording === undefined || isAcceptedByAnsible(error)) return undefined;
+  // The parser's help may end with a colon and the corrected text, which quotes the file. That end is cut off.
   return wording === 'of the parser'
     ? { span, cause: withoutValues(message), help: help.replace(/: `.*/s, '') }
     : { span, cause: wording[0], help: wording[1] };
@@ -96,8 +97,9 @@ function isAcceptedByAnsible({ code, span: { source, start }, related }: Diagnos
   // An anchor directly before a colon, as in `&a: 1`.
   if (/^[ -]*&[\w-]+:\s/m.test(source.text)) return true;
   // A value that starts with `?`, as in `[?a]`, or a comment directly after the `|` or `>` of a block of text.
-  const [before, rest] = [source.text.charAt(start - 1), source.text.charAt(start)];
-  return rest === '?' || (rest === '#' && /[|>+\d-]/.test(before));
+  const character = source.text.charAt(start);
+  const previous = source.text.charAt(start - 1);
+  return character === '?' || (character === '#' && /[|>+\d-]/.test(previous));
 }
 
 /** Our parser accepts an indented `---`. To Ansible it starts a text, which must not run into a key. */
@@ -109,7 +111,10 @@ function findIndentedStart(root: Node): YamlFault | undefined {
   return { span, cause: '`---` is indented', help: 'remove the spaces before it' };
 }
 
-/** Removes the quotations that have a letter or digit of the file. */
+/**
+ * Removes the quotations that have a letter or digit of the file. One that starts the message becomes "this text".
+ * `key: value` and `%YAML` stay, since they are fixed parts of the parser's messages.
+ */
 function withoutValues(message: string): string {
   return message.replace(/ ?(?:`[^`]*`|"[^"]*")/g, (quote, offset) => {
     if (!/[\p{L}\p{N}]/u.test(quote) || /`(?:key: value|%YAML)`/.test(quote)) return quote;
@@ -123,7 +128,9 @@ function findEncodingFault({ system }: Files, path: string): YamlFault | undefin
   if (!('bytes' in read)) return undefined;
   const decoded = decodeText(read.bytes);
   const text = decodeLeniently(read.bytes);
+  // A control character other than a tab or a line break marks binary data.
   if (decoded.ok || /[^\P{Cc}\t\r\n]/u.test(text)) return undefined;
+  // `decodeLeniently` gives U+FFFD for bytes that it cannot decode, so the fault points at the first of them.
   const start = Math.max(text.indexOf('\ufffd'), 0);
   return {
     span: { source: { path, name: displayName(system, path), text }, start, end: start + 1 },

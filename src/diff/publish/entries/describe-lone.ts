@@ -78,9 +78,11 @@ export function signLines(
  */
 function mayEqualOtherItem({ fellow }: Difference, call: Call): boolean {
   if (fellow === undefined) return false;
-  // `mayBeAnyItem` is true if only a run knows the list of the loop, or the name or path in the call. For the lone call
-  // itself, only an unknown list counts, which the call has as a `loop` condition.
+  // `mayBeAnyItem` is true in two cases: only a run knows the list of the loop, which gives the call a `loop`
+  // condition, or only a run knows its subject, such as `dest`. A lone call with an unknown list may equal any item of
+  // the other side. A lone call with a known list and an unknown subject counts as added or removed.
   if (mayBeAnyItem(call)) return hasCondition(call, 'loop');
+  // The lone call is a known item, like `alice`. The other side may still have it among its unknown items.
   return mayBeAnyItem(fellow);
 }
 

@@ -113,7 +113,8 @@ function toRows(stops: Both<readonly Stop[]>, pairs: readonly Row[]): readonly R
       ? { current, index: oldIndexes.get(old) ?? 0 }
       : [];
   });
-  // The longest series of pairs that keeps its order gets shared rows. The other pairs count as moved.
+  // The longest series of pairs that keeps its order gets shared rows. The other pairs count as moved. If the old
+  // indexes are [2, 0, 1], `inOrder` has the positions 1 and 2 of that list, and the first candidate has moved.
   const inOrder = longestIncreasingSubsequence(candidates.map(({ index }) => index));
   const oldIndexOf = new Map(
     candidates.filter((_pair, at) => inOrder.has(at)).map(({ current, index }) => [current, index]),
@@ -136,20 +137,20 @@ function toRows(stops: Both<readonly Stop[]>, pairs: readonly Row[]): readonly R
 
 /** Pairs the handlers of both sides, so that it is no change to rename one together with the `notify` of its tasks. */
 function createResolver(stops: Both<readonly Stop[]>): Alignment['resolve'] {
-  // Of several handlers with one name, only the one that Ansible picks (`findHandler`) counts.
+  // `findHandler` gives the handler that a step is, or that includes it. So the tasks that a handler includes drop out.
   const handlers = mapBoth(stops, (ofSide) =>
     ofSide.flatMap(({ kind, step }) =>
       kind === 'step' && step.isHandler && findHandler(step) === step ? step : [],
     ),
   );
-  const textOfCall = ({ node }: Step): string =>
+  const textWithoutName = ({ node }: Step): string =>
     entriesOf(node)
       .map(({ key, value }) => (key === 'name' ? '' : key + keyOfValue(value)))
       .join();
   // Handlers are paired by name and content, then by content, then by name, and last by name in any case.
   const pairs = pairBy(handlers, [
-    (step) => writtenName(step) + textOfCall(step),
-    textOfCall,
+    (step) => writtenName(step) + textWithoutName(step),
+    textWithoutName,
     writtenName,
     (step) => writtenName(step).toLowerCase(),
   ]);

@@ -23,7 +23,7 @@ import { otherHost } from '../../../analysis/traces/steps.js';
 import type { ChangedFile } from '../../plays/changed-files.js';
 import { readVariables } from '../../plays/read-variables.js';
 import { listReachedHosts, findReaches } from '../../plays/side-users.js';
-import { mapBoth, sideKeys, type Both, keepUnshared } from '../../model/both.js';
+import { concatBoth, mapBoth, sideKeys, type Both, keepUnshared } from '../../model/both.js';
 import { haveSameText, type OwnerFiles } from '../../plays/changed-folders.js';
 import { findChangedInMaps } from '../../plays/changed-names.js';
 import { pairBy } from '../../plays/pair-plays.js';
@@ -122,8 +122,8 @@ export function findEdits(sides: Both<PlaySide>, request: EditRequest): Edits {
   for (const name of changesServices ? findChangedGroups(sides, reroutedHosts) : [])
     for (const word of [groupWord(name), anyGroup, playHosts, 'hostvars'])
       spread.addWord(word, origins.widen(origins.add({ kind: 'group', name })));
-  // A file with an empty `hidden` cannot be read on one side, and no name in it is known, so there is nothing to
-  // follow.
+  // `hidden` is undefined for a readable file, which passes the filter. An empty `hidden` means that a side cannot read
+  // the file and that no name in it is known, so there is nothing to follow.
   for (const file of files.filter(({ hidden }) => hidden?.length !== 0)) {
     const origin: Origin = { kind: 'file', name: file.name };
     const reachesAll = reachesAllTasks(sides, file);
@@ -138,7 +138,8 @@ export function findEdits(sides: Both<PlaySide>, request: EditRequest): Edits {
     if (reachesAll) spread.addWord('hostvars', origins.widen(origins.add(origin)));
     // Each of the `users` of a file is a play, or else the inventory or one of its groups and hosts.
     if (file.users.every(isPlay)) continue;
-    // The inventory uses the file. `content` is one whose text is read, as by a lookup in `group_vars`.
+    // The inventory uses the file. If its kind is `content`, its text is read, as by a lookup in `group_vars`, and so
+    // the values of its hosts may change.
     if (reachesAll) for (const host of file.listHosts()) reroutedHosts.add(host);
     else if (file.kind === 'content') for (const host of file.listHosts()) hosts.add(host);
   }
@@ -304,15 +305,17 @@ function findChangedGroups(sides: Both<PlaySide>, reroutedHosts: Set<string>): r
     ...inventories.old.groups.keys(),
     ...inventories.new.groups.keys(),
   ]);
-  return [...groups].filter((group) => {
+  const changedGroups: string[] = [];
+  for (const group of groups) {
     const members = mapBoth(inventories, (inventory) =>
       inventory.groups.has(group) ? inventory.membersOf(group) : undefined,
     );
-    if (members.old?.join() === members.new?.join()) return false;
-    const { old: left, new: joined } = keepUnshared(mapBoth(members, (hosts) => hosts ?? []));
-    for (const host of [...left, ...joined]) reroutedHosts.add(host);
-    return true;
-  });
+    if (members.old?.join() === members.new?.join()) continue;
+    const leftOrJoined = concatBoth(keepUnshared(mapBoth(members, (hosts) => hosts ?? [])));
+    for (const host of leftOrJoined) reroutedHosts.add(host);
+    changedGroups.push(group);
+  }
+  return changedGroups;
 }
 
 /**

@@ -51,6 +51,13 @@ export function createCauseFilter(
   const taskFiles = new Set(files.flatMap(({ kind, name }) => (kind === 'tasks' ? name : [])));
   // The one cause that stands for any edit in the text or the place of a task.
   const { ofEdit: taskEdit } = origins;
+  /**
+   * If all hosts get what a task sets, as with `run_once`, `widen` makes its causes count for all hosts. `taskEdit` is
+   * kept, but not widened.
+   */
+  const widenIfShared = (step: Step, causes: Causes): Causes =>
+    listWrites(step).isShared ? origins.widen(causes & ~taskEdit) | causes : causes;
+  // The traces that found a difference, minus those that found none.
   let wasted = 0;
   /** Traces the task for each host, and keeps the causes of the hosts on which its outcome differs. */
   const selectByTrace = (steps: Both<Step>, causes: Causes): Causes => {
@@ -66,9 +73,10 @@ export function createCauseFilter(
       return widenIfShared(steps.new, causes);
     const groupCauses = origins.select(({ kind, name }) => kind === 'group' || name === playHosts);
     let passed = noCauses;
-    let isReached = false;
-    let differs = false;
+    let isReachedByAnyHost = false;
+    let differsOnAnyHost = false;
     for (const host of hosts) {
+      // `ofHost` selects the causes that may affect this host: its own, and those that count for all hosts.
       const hostCauses = causes & origins.ofHost(host);
       // A trace can add nothing if all causes of this host have passed already.
       if ((widenIfShared(steps.new, hostCauses) & ~passed) === noCauses) continue;
@@ -81,20 +89,17 @@ export function createCauseFilter(
       const outcomes = mapBoth(steps, (step, key) => traceOutcome(catalogs[key], step, host));
       // An outcome is undefined if the host does not get to the task.
       if (outcomes.old === undefined && outcomes.new === undefined) continue;
-      isReached = true;
+      isReachedByAnyHost = true;
       // `readsAnything` means that the outcome depends on something that could not be evaluated.
       const isKnown = isOnBothSides(outcomes) && !readsAnything(outcomes.new);
       if (isKnown && digests.ofInputs(outcomes.old) === digests.ofInputs(outcomes.new)) continue;
       passed |= widenIfShared(steps.new, hostCauses);
-      differs = true;
+      differsOnAnyHost = true;
     }
-    if (isReached) wasted += differs ? 1 : -1;
+    if (isReachedByAnyHost) wasted += differsOnAnyHost ? 1 : -1;
     // The tasks of an include that no host gets to are still compared, as if they ran.
-    return !isReached && steps.new.task && isInclude(steps.new.task) ? causes : passed;
+    return !isReachedByAnyHost && steps.new.task && isInclude(steps.new.task) ? causes : passed;
   };
-  /** If all hosts get what a task sets, as with `run_once`, its causes count for all hosts. */
-  const widenIfShared = (step: Step, causes: Causes): Causes =>
-    listWrites(step).isShared ? origins.widen(causes & ~taskEdit) | causes : causes;
   const cacheOf = oncePerObject((_steps: Both<Step>) => new Map<Causes, Causes>());
   return (step, causes) => {
     if (causes === noCauses) return causes;
@@ -103,8 +108,9 @@ export function createCauseFilter(
     if (steps === undefined || (causes & taskEdit) !== noCauses || delegatesFacts(step))
       return widenIfShared(step, causes);
     return memo(cacheOf(steps), causes, () => {
-      // A changed file passes without a trace: an equal outcome may be its name, and a later task may read it. That
-      // does not hold for a file of tasks, nor at an `include_vars`, since what these load is compared itself.
+      // A changed file passes without a trace. `set_fact: {config: a.conf}` has an equal outcome if `a.conf` is edited,
+      // and yet a later task may read the file through `config`. A file of tasks, and any file at an `include_vars`,
+      // needs no such care, since the tasks and variables that are loaded are compared themselves.
       const fileCauses =
         step.task?.action === 'include_vars'
           ? noCauses
