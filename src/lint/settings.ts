@@ -35,7 +35,8 @@ export function readSettings(
   const diagnostics: Diagnostic[] = [];
   for (const { entry: setting, level } of listLevels(entry)) {
     const code = findCode(setting.key);
-    if (code === undefined || !isLintCode(code)) diagnostics.push(unknownCode(setting, code));
+    if (code === undefined || !isLintCode(code))
+      diagnostics.push(reportKeyOfTypedInventory(setting, code));
     else if (level !== undefined) levels.set(code, level);
   }
   return {
@@ -62,6 +63,7 @@ export function readConfiguredLevels(system: System): LintSettings {
         reportUnknownCode(locateOption(system, file, configSection, key), message, help),
       );
     };
+    // `isAnyLintCode` accepts the codes of `isLintCode`, and those that `lint` reports only for an ordinary inventory.
     if (code === undefined || !isAnyLintCode(code))
       report(`\`${key}\` is not a code of \`lint\``, suggestedCode(key, isAnyLintCode));
     else if (level === undefined)
@@ -105,7 +107,7 @@ export function levelUnreadSource(error: Diagnostic, { levelOf }: LintSettings):
 }
 
 /** Reports a key of `ansible.lint` that is not a code of `lint`. `code` is set if it is a code of another command. */
-function unknownCode(entry: Entry, code: Code | undefined): Diagnostic {
+function reportKeyOfTypedInventory(entry: Entry, code: Code | undefined): Diagnostic {
   const { key } = entry;
   if (code === undefined)
     return reportUnknownCode(entry, `unknown code \`${key}\``, suggestedCode(key, isLintCode));

@@ -32,10 +32,12 @@ import { indexAt } from '../plays/list-steps.js';
 export function makePlayStartCall(job: StepJob): Call {
   const { engine, scopes, step, host } = job;
   const args = definedEntries(playKeywords.map((key) => [key, readKeyOfStep(job, key)]));
-  // The call has a condition if only a run decides whether the play has this host.
+  // The call has a condition if only a run decides whether the play has this host. `describeDoubts` always lists the
+  // conditions of the play, so it needs no further ones as its second argument.
   const conditions = describeDoubts(job, [])
     .filter(({ kind }) => kind === 'play')
     .map((doubt) => ({ ...doubt, inputs: tracePattern(job) }));
+  // The start of a play normally sees all that its tasks may set. `beforeTasks` gives a copy that sees none of that.
   const start = { step: beforeTasks(step), host };
   const variables = engine.isCompared
     ? engine.evaluate(() =>
@@ -125,6 +127,8 @@ export function checkArguments(job: StepJob): readonly Call[] {
     ...doubt,
     inputs: [decisive('', doubt.written)],
   }));
+  // The check fails if the specification refuses an argument. `placeFault` adds whether that failure depends on the
+  // conditions, and whether `ignore_errors` or a `rescue` catches it.
   const fault = placeFault(findRefusedOption({ step, host }), step, conditions);
   // Each key and value of the specification is an input of the call, so that `diff` sees an edit. Descriptions are not.
   const specInputs = collectFromNodes([spec], (node, entry) =>

@@ -121,11 +121,14 @@ function visitFor(statement: StatementOf<'for'>, scope: BodyScope): void {
  */
 function visitFileStatement(outer: StatementOf<'of file'>, scope: BodyScope): void {
   const { statement } = outer;
+  // `include`, `import` and `extends` name a `file`, and `set attribute` is `{% set ns.count = 1 %}`. All other
+  // statements have a body.
   if ('file' in statement) visitExpression(statement.file, scope);
   else if (statement.type === 'set attribute') visitExpression(statement.value, scope);
   else {
     const runsLater = statement.type === 'macro' || statement.type === 'block';
     const bound = runsLater ? { words: scope.everBound, outer: scope.bound } : scope.bound;
+    // `isInBranch` marks the reads that a run of the template may skip. Only the body of `with` is taken to always run.
     const isInBranch = scope.isInBranch || statement.type !== 'with';
     const inBody = enter({ ...scope, bound, isInBranch }, listParameters(outer));
     // `fallback` is the default of a macro's parameter, or the value that `with` gives a name.

@@ -42,7 +42,7 @@ export interface Choices {
   readonly hasOptions: () => boolean;
   /** Moves on to the next combination. Returns false if there is none. */
   readonly advance: () => boolean;
-  /** The last unknown value that was read. */
+  /** A value that is unknown for the same cause as the last unknown value that was read. */
   readonly findUnknown: () => UnknownValue | undefined;
 }
 
@@ -50,15 +50,16 @@ export interface Choices {
 export function openChoices(lookups: Lookups, triesOptions = true): Choices {
   /** The variables with options that were read so far, each with the index of its current option. */
   const picks: { readonly name: string; readonly count: number; index: number }[] = [];
-  let unknown: UnknownValue | undefined;
+  let lastUnknown: UnknownValue | undefined;
   return {
     lookups,
-    findUnknown: () => unknown && alsoUnknown(unknown),
+    findUnknown: () => lastUnknown && alsoUnknown(lastUnknown),
     hasOptions: () => picks.length > 0,
     choose(name, value) {
       if (value.kind === 'known') return value.node;
       if (value.kind === 'unknown') {
-        unknown = value;
+        lastUnknown = value;
+        // A list or map that is only partly unknown has `parts`, so that a template can still read the rest.
         return value.parts ?? undecided;
       }
       if (!triesOptions) return undecided;
@@ -86,9 +87,16 @@ export function toVariables(
   choose: Choices['choose'],
   isTask = true,
 ): HostVariables {
-  const { read, readMagic, readDefault, facts, openFinder, lookupsOf } = lookups;
-  const { members = unknownMembers } = lookups;
-  const unknown = (name: string): Node | undefined =>
+  const {
+    read,
+    readMagic,
+    readDefault,
+    facts,
+    openFinder,
+    lookupsOf,
+    members = unknownMembers,
+  } = lookups;
+  const chooseUnknown = (name: string): Node | undefined =>
     choose(name, unknownValue('run-time', nowhere, name));
   return {
     facts,
@@ -96,7 +104,9 @@ export function toVariables(
     get: (name) =>
       choose(name, read(name)) ??
       choose(name, lookups.readFromKeyword?.(name) ?? notSet) ??
-      (isTask && name === 'ansible_host' ? (readDefault?.(name) ?? unknown(name)) : undefined),
+      (isTask && name === 'ansible_host'
+        ? (readDefault?.(name) ?? chooseUnknown(name))
+        : undefined),
     members,
     // `readMagic` gives `notSet` for a magic variable that has no value here, and undefined for an ordinary name.
     lacks: (name) => readMagic(name) === notSet,
@@ -104,7 +114,7 @@ export function toVariables(
     getMagic(name) {
       const value = readMagic(name);
       if (value !== undefined) return choose(name, value);
-      return name === 'hostvars' && lookupsOf === undefined ? unknown(name) : undefined;
+      return name === 'hostvars' && lookupsOf === undefined ? chooseUnknown(name) : undefined;
     },
     // Each evaluation gets a new `hostvars`, because the evaluator reuses a result if it reads the same objects.
     openOthers:

@@ -125,6 +125,7 @@ export function createSharing(isShared = true): Sharing {
     share,
     apart,
     once(compute) {
+      // `apart` drops all questions, so `share` keeps one result for every host, and the empty name serves to get it.
       const result = share(() => apart(compute));
       return () => runRecording(undefined, result, '');
     },
@@ -167,6 +168,7 @@ function classify<T>(
   const classes = new Map<T, string[]>();
   const asked: Asked[] = [];
   for (const host of listHosts()) {
+    // Only the questions for the first host are recorded, while `classes` is still empty.
     const result = resultOf(host, classes.size === 0 ? asked : undefined);
     // The first host was asked no question, so all hosts have its result.
     if (asked.length === 0) return new Map([[result, undefined]]);
@@ -192,7 +194,9 @@ function findOrAddCase<T>(kept: Kept<T>, host: string, compute: () => Case<T>): 
     let index = start;
     while (index < asked.length && isAnsweredAlike(itemAt(asked, index))) index++;
     const differing = asked[index];
-    // A fork need not have asked the same questions before `start` as its parent, so these are checked last.
+    // The host answers all questions from `start` on like this case. The earlier ones were checked only in the cases
+    // above it, which may have asked other questions. If the host fails one here, its result is computed outside the
+    // tree.
     if (differing === undefined)
       return asked.slice(0, start).every(isAnsweredAlike) ? current.result : compute().result;
     const forks = memo((current.forks ??= new Map()), index, () => new Map<unknown, Case<T>>());

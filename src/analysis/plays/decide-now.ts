@@ -72,7 +72,8 @@ export function decideNow<T extends { readonly iteration: Iteration }>(
 /**
  * Lets `body` walk through a *stretch* of tasks: a play, or one iteration of an include. If one of the tasks may have
  * read a variable that a later one sets, the cached results of the stretch are cleared, and the names of its includes
- * are evaluated again. `now` gives the position in the run. `order` says what can have run before a task:
+ * are evaluated again. `now` gives the number (`time`) that the next step of the run will get. `order` says what can
+ * have run before a task:
  * - `linear`: only the tasks above it.
  * - `unordered`: also later tasks, on other hosts.
  * - `repeats`: also later tasks on the host itself, in an earlier iteration.
@@ -90,6 +91,8 @@ export function runStretch(
   const stretch: Stretch = { start: now() - 1, end: Infinity, order, isInStep: order === 'linear' };
   body(stretch);
   stretch.end = now();
+  // `body` may have changed the order to `repeats`, as for a file that includes itself. `isInStep` records the real
+  // order, since `order` may be reset to `linear` below.
   stretch.isInStep = stretch.order === 'linear';
   // A write is a task that sets variables or groups. `counts` has the number of `all` writes, and of the `shared` ones,
   // which reach other hosts. Without a new write of the kind that an earlier task could see, the stretch is linear.
@@ -107,7 +110,8 @@ function mayHaveReadEarly(run: PlayRun, { start, order }: Stretch): boolean {
   // The writes of `set_fact` and `register`, of `include_vars`, of `add_host`, of an `include_vars` whose file cannot
   // be read, and those that put hosts into groups. The last two kinds may change any variable.
   const { facts, loaded, added, unread, joins } = run.state;
-  // Whether one of the writes lies in the stretch, and can be seen by an earlier task.
+  // Whether one of the writes lies in the stretch, and can be seen by an earlier task. The writes are sorted by time,
+  // and `countWrites` counts those before the start of the stretch.
   const hasVisibleWrite = (writes: readonly Write<unknown>[]): boolean =>
     writes
       .slice(countWrites(writes, start))

@@ -5,7 +5,7 @@
  * file.
  *
  * `layers.stack(sources)` makes a `Stack`, the function from names to the layers of these sources.
- * `keep(owner, key, compute)` is a cache.
+ * `keep(owner, key, compute)` is a cache. Where the key is a function, it only serves as a unique name.
  */
 import { pushAll } from '../../base/data/arrays.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
@@ -125,9 +125,10 @@ export function listVarsFiles(viewpoint: Viewpoint, names: Names): readonly Play
     );
     return keep(play, key, () => layers.stack(sources));
   };
-  // `noHost` stands for Ansible while it loads the play. The cache needs no step, since the names see nothing that
-  // tasks set: `membershipAt` gives one object for all steps that see the same `group_by` and `add_host` tasks.
-  // `sharing.share` searches once for all hosts that are alike.
+  // `noHost` stands for Ansible while it loads the play, which gives one stack for the whole run. For a real host, the
+  // names of the files see no variable that a task sets, so they depend on the step only through the host's groups.
+  // The cache therefore belongs to `membershipAt`, which is one object for all steps that see the same `group_by` and
+  // `add_host` tasks. `sharing.share` searches once for all hosts that are alike.
   const stack =
     host === noHost
       ? keep(run, listVarsFiles, () => stackOf(host))

@@ -131,12 +131,12 @@ export function runOnce<Change>(step: Step, effects: Effects<Change>): Effects<C
   const firstHosts = once(() => findFirstHosts(step));
   const listChanges = joinEffects(step, effects, () => firstHosts().hosts);
   return share((host) => {
-    // The doubts whether any host runs the task. There are none if some host certainly gets there. Otherwise the task
-    // runs at least if this host gets there, so its doubts serve. They are undefined if it cannot get there.
-    const ifRun = firstHosts().isCertain ? noDoubts : findEntryDoubts(step, host);
+    // There is no doubt that the task runs if some host certainly gets to it. Otherwise it runs at least when `host`
+    // gets to it, so the doubts about that arrival are used. They are undefined if `host` cannot get to the task.
+    const doubtsWhetherRun = firstHosts().isCertain ? noDoubts : findEntryDoubts(step, host);
     return listChanges().map(({ change, isAgreed }) => ({
       change,
-      doubts: isAgreed && ifRun !== undefined ? ifRun : [ownDoubt],
+      doubts: isAgreed && doubtsWhetherRun !== undefined ? doubtsWhetherRun : [ownDoubt],
     }));
   });
 }

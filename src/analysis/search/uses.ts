@@ -7,8 +7,7 @@
  *
  * It may find too many, but none is missing unless the answer lists a file that could not be read.
  */
-import { picksVariables } from '../jinja/open-reads.js';
-import { mayReadOpenly } from '../jinja/open-reads.js';
+import { mayReadOpenly, picksVariables } from '../jinja/open-reads.js';
 import { mayHaveName } from '../playbooks/word-search.js';
 import type { Source, Span } from '../../base/source/source.js';
 import { findKind } from '../../ansible/files/file-kind.js';
@@ -107,6 +106,7 @@ function* searchFiles(
 ): Generator<Uses> {
   const { files } = project;
   const inventoryPaths = new Set(inventory.map(({ path }) => files.realPath(path)));
+  // The widest test also changes what counts as a use: `reads.find` omits the computed names without fixed text.
   const find = (reads: Reads): readonly Use[] =>
     searchesWithoutName === mayReadAnyName ? findWithComputedNames(reads, name) : reads.find(name);
   for (const source of inventory)
@@ -120,7 +120,8 @@ function* searchFiles(
       const { gap } = mayHoldVariables(project, path) ? files.parseIf(path) : {};
       if (gap !== undefined) yield { uses: [], gaps: [gap] };
     } else if (passes(source, searchesWithoutName) || hasNameOutsideTopKeys(source, name)) {
-      // Invalid YAML matters only in a file that has the name.
+      // A name that is only a top-level key, as in `port: 80`, is set and not read, so its file need not be parsed.
+      // Invalid YAML is a gap only in a file that has the name in another place.
       const { reads, gap } = readFile(project, source);
       yield { uses: find(reads), gaps: gap && hasNameOutsideTopKeys(source, name) ? [gap] : [] };
     }

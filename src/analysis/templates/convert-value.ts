@@ -219,7 +219,8 @@ function watchReads(
 ): Raw {
   // A value that a task has computed has an origin, which says what it was made from.
   const origin = originOfResult(node);
-  // A template is noted when it is evaluated.
+  // `noteRead` is told only of secrets, which have a `flag`, and of plain scalars. The evaluator notes a template when
+  // it evaluates it, and a list or map is noted through its parts.
   const isPlainScalar = !isListOrMap(node) && !isTemplate(node);
   const note = flag || isPlainScalar ? noteRead : undefined;
   if (flag === undefined && note === undefined && origin === undefined) return raw;
@@ -231,6 +232,7 @@ function watchReads(
     // The engine resolves a placeholder that a placeholder returns.
     return raw as Value;
   };
+  // The wrapper of a secret gives away neither the text of its template nor its node.
   const watched = deferred(read, undefined, flag === undefined ? templateOf(raw) : '');
   if (origin !== undefined && flag === undefined) computedNodes.set(watched, node);
   return watched;

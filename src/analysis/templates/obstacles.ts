@@ -64,6 +64,7 @@ export function allowForUnread(obstacle: Obstacle, hasUnreadFiles: boolean): Obs
 
 export function describeFailure(result: EvalResult): Obstacle {
   if (result.kind === 'unknown') return obstacleOf(result.unknown);
+  // The engine has given a value, but the caller could make no node of it, as for an infinite number.
   if (!('error' in result))
     return { kind: 'unsupported', message: 'the result is not a finite number' };
   const { kind, message, subject, isTooDeep } = result.error;

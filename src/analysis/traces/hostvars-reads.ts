@@ -41,9 +41,8 @@ export function describeHostvarsRead(
 ): HostvarsRead | undefined {
   const before = text.slice(Math.max(start - maxLoopLength, 0), start);
   const after = text.slice(start, start + maxLength);
-  const [, hostInBrackets, hostAfterDot, nameAfterDot, readName = nameAfterDot] =
-    directRead.exec(after) ?? [];
-  if (readName === name) {
+  const [, hostInBrackets, hostAfterDot, nameAfterDot, nameInQuotes] = directRead.exec(after) ?? [];
+  if ((nameInQuotes ?? nameAfterDot) === name) {
     const hostCode = hostInBrackets ?? JSON.stringify(hostAfterDot);
     return { hostCode, loops: listLoops(before, hostCode) };
   }
@@ -71,14 +70,19 @@ function listLoops(text: string, code: string): readonly string[] {
   // The search goes outwards, since the head of a needed loop may read a name that an outer loop sets.
   for (const head of openLoops.reverse()) {
     const [targets = ''] = head.split(/\sin\s/);
-    if (targets.match(/\w+/g)?.some((target) => neededNames.has(target)) !== true) continue;
+    if (!targets.match(/\w+/g)?.some((target) => neededNames.has(target))) continue;
     for (const word of head.match(/\w+/g) ?? []) neededNames.add(word);
     neededLoops.unshift(head);
   }
   return neededLoops;
 }
 
-/** A template whose result has the word `yes` if the read means this host. */
+/**
+ * A template whose result has the word `yes` if the read means this host. It starts with a fixed word, so that the
+ * result is a text even without a `yes`. For the example at the top of this file and `db1`, it is:
+ *
+ *     meant: {% for h in groups.db %}{% if (h) == "db1" %}yes{% endif %}{% endfor %}
+ */
 export function toHostTest(hostCode: string, loops: readonly string[], host: string): string {
   const test = `{% if (${hostCode}) == ${JSON.stringify(host)} %}yes{% endif %}`;
   const heads = loops.map((head) => `{% for ${head} %}`).join('');

@@ -53,6 +53,7 @@ export interface Subject {
   readonly play: PlaybookOptions;
 }
 
+/** `openNamedPlays` for a caller that has a `Subject`. */
 export function openPlaysOf({ inventory, shown, play }: Subject): Plays {
   return openNamedPlays(inventory, shown, play);
 }
@@ -63,6 +64,10 @@ export function withPlays<T>(subject: Subject, compute: (plays: Plays) => T): Pr
   return plays.withDecrypted(subject.play.openKeyring, () => compute(plays));
 }
 
+/**
+ * Opens the plays of the named playbooks, or of the whole project if none is named, for the hosts in `resolved`. It
+ * decrypts nothing. A caller that needs the values of encrypted files uses `withPlays`.
+ */
 export function openNamedPlays(
   inventory: OpenInventory,
   resolved: ResolvedInventory,

@@ -127,8 +127,8 @@ export function startOf(run: PlayRun, host: string): Step {
     const params = combineTaskVars(
       outside.map((step) => [...step.scope.params, ...listOwnItems(step)]),
     );
-    // A step certainly sees what is set before its `time`, and may see what is set up to its `until`, the end of the
-    // play.
+    // A step certainly sees what is set before its `time`, and may see what is set up to its `until`. The new step
+    // keeps the `until` of `start`, which is the end of the play.
     return { ...start, time: first.time, scope: { ...start.scope, vars, params } };
   });
 }

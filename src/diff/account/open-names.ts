@@ -44,7 +44,8 @@ export function explainOpenName(project: Project, path: string): FileReason | un
     return undefined;
   // `other` is any folder without a meaning to Ansible, unlike `tasks/` or `group_vars/`.
   if (!liesIn(project, path, 'other')) return undefined;
-  // The last argument would resolve the links in an absolute name. No open name is absolute as it is written.
+  // `mayNamePath` takes each template for any text. Its last argument resolves the links in an absolute name, and does
+  // nothing here, since an open name always starts with a template.
   const name = listOpenNames(project).find(({ written }) =>
     mayNamePath(written, path, (folder) => folder),
   );

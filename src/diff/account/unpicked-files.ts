@@ -55,9 +55,9 @@ function listUnpicked(
   const { plays } = catalogs.new;
   // `leftOut` and `lookupReaders` have the hosts whose tasks were not all evaluated, to save work. `isNamed` means that
   // `--playbook` has chosen the playbooks.
-  const isComplete =
-    leftOut.size + lookupReaders.size === 0 && areHostsKnown(plays) && !plays.project.isNamed;
-  return (isComplete ? candidates : []).filter((file) => {
+  if (leftOut.size + lookupReaders.size > 0 || !areHostsKnown(plays) || plays.project.isNamed)
+    return [];
+  return candidates.filter((file) => {
     // Only the files that tasks copy or render can be unpicked.
     if (file.kind !== 'content') return false;
     // `origins` lists the parts of the change. This selects the edit of this file, as a bit mask.
@@ -105,22 +105,26 @@ function listVisits(
 }
 
 /**
- * Whether a call may read the file in a part that was not evaluated (`isOpaque`). Two such calls do not count: one that
- * stands for a missing role, which is taken to read only the files that a variable names, and one whose templates are
- * known but unreadable.
+ * Whether a call has a part that was not evaluated (`isOpaque`), and that part may read the file. Two kinds of calls do
+ * not count:
+ * - A call that stands for a missing role. Such a role is taken to read only the files that a variable names.
+ * - A call that knows the source of each file that it writes, even if that source is an unreadable template.
  */
 function mayReadUnseen({ key, host, call }: Visit, { paths }: EditedFile): boolean {
-  const hasSources =
+  const writesFromKnownFiles =
     call.files.length > 0 && call.files.every(({ source }) => source !== undefined);
   return (
     call.gap?.kind !== 'missing-role' &&
-    !hasSources &&
+    !writesFromKnownFiles &&
     isOpaque(call) &&
     mayReadFile(call, host, paths[key])
   );
 }
 
-/** Whether a call evaluates a computed name: the name is written in its task, or in a template that it has rendered. */
+/**
+ * Whether a call evaluates a computed name. The name must be written in one of the files that the call has read
+ * (`used`), such as its template, or else in the `range` of the file in which its task stands.
+ */
 function evaluatesName({ step: { node }, used }: Call, { file, range }: Namer): boolean {
   const isInRange = range === undefined || (range.start <= node.start && node.start < range.end);
   return used.has(file) || (node.source.path === file && isInRange);

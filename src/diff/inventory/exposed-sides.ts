@@ -10,7 +10,7 @@
  * A reference such as `{{ vault_password }}` exposes only the value that it replaces, which `replaced-values.ts` finds.
  *
  * The search lists all that may stand for a secret on each side (`candidatesOf`), keeps what really does
- * (`secretTest`), and then looks for each secret on the other side (`hasOwn`).
+ * (`createSecretTest`), and then looks for each secret on the other side (`hasOwn`).
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import type { Config, Inventory } from '../../inventory/model/inventory.js';
@@ -64,11 +64,11 @@ export const noExposure: Exposure = { exposedSides: [], replacedTexts: [] };
 /** `differences` are those of host variables: a host can get a secret that both sides define. */
 export function findExposure(sides: Both<Side>, differences: readonly Difference[]): Exposure {
   const candidates = mapBoth(sides, candidatesOf);
-  const isSecret = secretTest(concatBoth(candidates));
+  const isSecret = createSecretTest(concatBoth(candidates));
   const secrets = mapBoth(candidates, (ofSide) => ofSide.filter(isSecret));
   const secretsIn = oncePerObject((node: Node): readonly Candidate[] => {
     const inNode: Candidate[] = [];
-    collect(node, { variable: '', path: '' }, inNode);
+    collectFromValue(node, { variable: '', path: '' }, inNode);
     return inNode.filter(isSecret);
   });
   const lockedFiles = mapBoth(sides, listLockedFiles);
@@ -128,8 +128,10 @@ export function editsVault(vaults: Both<readonly PlacedSecret[]>): boolean {
 
 /** Whether one of `secrets` has no counterpart among `others`, either at the same path or with the same identity. */
 export function hasOwn(secrets: readonly PlacedSecret[], others: readonly PlacedSecret[]): boolean {
-  const moved = keepSurplus({ old: others, new: secrets }, ({ path }) => path);
-  return keepSurplus(moved, ({ identity }) => identity).new.length > 0;
+  // `keepSurplus` cancels the items of two lists that have equal keys, one against one. `new` is only the name for the
+  // list `secrets` here, whichever side it is from.
+  const withoutSamePath = keepSurplus({ old: others, new: secrets }, ({ path }) => path);
+  return keepSurplus(withoutSamePath, ({ identity }) => identity).new.length > 0;
 }
 
 /**
@@ -139,7 +141,7 @@ export function hasOwn(secrets: readonly PlacedSecret[], others: readonly Placed
  *     password: !vault …
  *     url: "db://app:{{ password }}@db1"
  */
-function secretTest(candidates: readonly Candidate[]): (candidate: Candidate) => boolean {
+function createSecretTest(candidates: readonly Candidate[]): (candidate: Candidate) => boolean {
   // Maps each word to the variables that have it. A secret itself has the word `undefined`, so the example gives
   // `undefined` → `password`, and `password` → `url`.
   const readers = new Map<string | undefined, string[]>();
@@ -169,20 +171,20 @@ function candidatesOf(side: Side): readonly Candidate[] {
   };
   for (const [layer, entries] of listLayers(side))
     for (const { key, value } of entries)
-      collect(value, { variable: key, path: `${layer}\n${key}` }, candidates);
+      collectFromValue(value, { variable: key, path: `${layer}\n${key}` }, candidates);
   for (const { name, expression } of inventory.ansible.compose)
     collectWords(expression.value, { variable: name, path: `compose\n${name}` }, candidates);
   for (const { name, value, sensitive } of exports) {
     const path = `export\n${name}`;
     if (sensitive) addSecret(path);
-    else if (value !== undefined) collect(value, { variable: '', path }, candidates);
+    else if (value !== undefined) collectFromValue(value, { variable: '', path }, candidates);
   }
   for (const name of inventory.secretSources.keys()) addSecret(`secret source\n${name}`);
   for (const { name, components } of inventory.services.values())
     for (const { keys, config } of serviceFiles(components)) {
       const path = [`service ${name}`, ...keys].join('\n');
       if (hidesContent(config)) addSecret(path);
-      else collectTemplate(readTemplate(config, templates), { variable: '', path }, candidates);
+      else collectFromText(readTemplate(config, templates), { variable: '', path }, candidates);
     }
   return candidates;
 }
@@ -246,18 +248,19 @@ function listInventoryLayers(
 }
 
 /** Adds the secrets in a value, and the words of its templates, to `candidates`. */
-function collect(node: Node, position: Position, candidates: Candidate[]): void {
+function collectFromValue(node: Node, position: Position, candidates: Candidate[]): void {
   const { variable, path } = position;
   if (isRedacted(node) || isSensitive(node))
     candidates.push({ variable, path, identity: 'value' in node ? String(node.value) : path });
-  else if (node.kind === 'string') collectTemplate(node.value, position, candidates);
+  else if (node.kind === 'string') collectFromText(node.value, position, candidates);
   else if (node.kind === 'map')
     for (const { key, value } of node.entries)
-      collect(value, { variable, path: `${path}\n${key}` }, candidates);
-  else if (node.kind === 'list') for (const item of node.items) collect(item, position, candidates);
+      collectFromValue(value, { variable, path: `${path}\n${key}` }, candidates);
+  else if (node.kind === 'list')
+    for (const item of node.items) collectFromValue(item, position, candidates);
 }
 
-function collectTemplate(text: string, position: Position, candidates: Candidate[]): void {
+function collectFromText(text: string, position: Position, candidates: Candidate[]): void {
   if (holdsTemplate(text))
     collectWords(text.slice(text.indexOf('{'), text.lastIndexOf('}')), position, candidates);
 }

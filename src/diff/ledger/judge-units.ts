@@ -84,7 +84,8 @@ export function judgeUnits(
     ...[...matchings.map(({ kept }) => kept), ...movedUnits].flatMap((pairs) =>
       judgeOrder(evidence, pairs),
     ),
-    // Last, those that keep their text, but stand in another place: first within a file, and then in another file.
+    // Last, the units that keep their text, but stand in another place. The last argument says whether that place is in
+    // another file. `judgeDisplaced` finds something only if the hosts are not known.
     ...matchings.flatMap(({ kept }) => judgeDisplaced(evidence, kept, false)),
     ...movedUnits.flatMap((pairs) => judgeDisplaced(evidence, pairs, true)),
   ].map((edit) => ({ ...edit, span: editedPlaces.get(edit.span) ?? edit.span }));
@@ -147,5 +148,6 @@ function judgeOrder(
   const firstMoved = ordered.find((_pair, index) => !staying.has(index));
   if (firstMoved === undefined) return [];
   const { kind, span } = firstMoved.new;
+  // `withoutEffect` makes the fate `unexplained`, with a reason that only says that no effect was found.
   return [{ fate: withoutEffect('only-order'), span, key: kind }];
 }

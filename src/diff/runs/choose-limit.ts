@@ -99,13 +99,14 @@ function findTrap(
   const isRemote = ({ step }: Stop): boolean => !isLocal(step.run);
   const remoteStops = keptStops.filter(isRemote);
   const setNames = listSetNames(allStops.filter(isRemote));
-  // The groups and hosts that `group_by` and `add_host` create. One that `isOpen` has a wholly computed name.
+  // The `joins` of a run are its `group_by` and `add_host` tasks, and `written` has the groups and hosts that such a
+  // task may create. A group that `isOpen` has a wholly computed name, and so may be any group.
   const created = listPlayRuns(allStops)
     .flatMap(({ joins }) => joins)
     .flatMap(({ written }) => written);
   /**
-   * `findReader` finds the first task that reads a given *word*, such as a variable or `group web`. This says whether a
-   * word is a group that `group_by` may fill, which it does only with the hosts in the limit.
+   * `findReader` finds the first task that reads a given *word*, such as a variable or `group web`. This test accepts
+   * the word of a group that `group_by` may fill. With a limit, such a group gets only the hosts in the limit.
    */
   const isFilledGroup = (word: string): boolean =>
     word.startsWith(groupWord('')) &&

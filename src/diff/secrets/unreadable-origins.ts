@@ -77,7 +77,8 @@ function createFileTest(
     if (states.includes('tracked')) return false;
     if (states.includes('untracked')) return isPublished || isExtra;
     // Git does not list the file, which is therefore ignored or outside the repository. It is readable only if it is in
-    // an installed role or collection, or in a project that lies around the repository.
+    // an installed role or collection, or in a project that lies around the repository. A file `isForeign` if it
+    // belongs neither to this repository nor to that of the working directory.
     const isInProject = !isWithin(repository.root, file) && isForeign?.(file) === false;
     return !isInProject && !isInstalled(file);
   };
@@ -110,6 +111,7 @@ const listFileStates = oncePerObject(({ repository, commit }: Snapshot) =>
     const names = [...tracked, ...untracked];
     const filters = readFilters(system, root, names);
     const stateOf = (name: string, index: number): FileState => {
+      // `filters` is undefined if Git cannot tell them. Every file then counts as filtered, and so is hidden.
       if (filters?.has(name) ?? true) return 'filtered';
       return index < tracked.length ? 'tracked' : 'untracked';
     };

@@ -47,11 +47,15 @@ export function findReplaceable(
   const environment = origins.new.environment ?? origins.old.environment;
   const sides = [origins.new, origins.old];
   const hasTyped = sides.some((side) => side.environment?.typed.length);
+  // A typed inventory is compared alone, and needs no stand-ins, unless the user asks for them or the new side has a
+  // withheld source.
   const comparesOnlyTyped = hasTyped && !isAccepted && listWithheld(origins.new).length === 0;
   if (environment === undefined || comparesOnlyTyped) return undefined;
+  // With `--without-hosts`, no script or plugin runs, in spite of `--run-sources`.
   const unread = sides.flatMap((side) => listUnread(side, runsSources && !isAccepted));
   if (unread.length === 0 || unread.some(({ isMistake }) => isMistake)) return undefined;
-  // If both sides list a path, the cause on the new side counts. It comes first in `unread`, and a map keeps the last.
+  // If both sides list a path, the cause on the new side counts. A map keeps the last value for a key, so it is filled
+  // backwards, with the new side last. `sources` turns it round again.
   const byPath = new Map(unread.toReversed().map((source) => [source.path, source]));
   return {
     environment,

@@ -40,6 +40,7 @@ export const indexRegistrations = oncePerObject((project: Project) =>
 
 function listRegistrations(list: TaskList): readonly Registration[] {
   const registrations: Registration[] = [];
+  // The tasks are read from the end, so that the include which follows a task is already known.
   let nextInclude = Infinity;
   for (const task of list.tasks.toReversed()) {
     const register = nodeAt(task.node, 'register');
@@ -81,10 +82,13 @@ export function openRegistrations(
     // definitions.
     const [nearest, replaced] = chooseDefinitions(project, definitions, reader, name);
     // The replaced definitions count too, unless the nearest one certainly runs last.
-    const [last] = nearest.map(findRegistration);
+    const [nearestTask] = nearest.map(findRegistration);
     const owner = owners.at(-1);
-    const isLast = last !== undefined && owner !== undefined && isLastBefore(project, last, owner);
-    const registrations = (isLast ? nearest : [...nearest, ...replaced]).map(findRegistration);
+    const isNearestLast =
+      nearestTask !== undefined && owner !== undefined && isLastBefore(project, nearestTask, owner);
+    const registrations = (isNearestLast ? nearest : [...nearest, ...replaced]).map(
+      findRegistration,
+    );
     return registrations.every((registration) => registration !== undefined) ? registrations : [];
   };
 }

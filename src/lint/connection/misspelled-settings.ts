@@ -48,6 +48,7 @@ export function findMisspelledSettings(
  */
 function listTransportOptions(hosts: LintedHosts | undefined): readonly Variable[] {
   const options = new Map<string, Variable>();
+  // There is one view for each folder of playbooks. Each has all hosts with the same `transport`, so the first serves.
   for (const { layers } of hosts?.views.all[0]?.listHosts() ?? [])
     for (const layer of layers.filter(({ kind }) => transportKinds.has(kind)))
       for (const entry of layer.vars.entries)

@@ -80,7 +80,8 @@ function listModes({ node, args }: Task): readonly Entry[] {
   const isMode = ({ key }: Entry): boolean => key === 'mode' || key === 'directory_mode';
   const { module, entries } = readCall(node);
   if (!fileModules.has(module.replace(/^community\.(?:general|crypto)\./, ''))) return [];
-  // The module's own arguments win over those of the keyword `args`.
+  // `lastOfEach` keeps the last entry for a key, so the module's own `entries` win over the task's `args`, which
+  // include those of the keyword `args`. Within `args` the first entry for a key wins, so that list is reversed.
   const modes = [...args.entries.filter(isMode).reverse(), ...entries.filter(isMode)];
   return lastOfEach(modes, ({ key }) => key);
 }
@@ -89,6 +90,7 @@ function listModes({ node, args }: Task): readonly Entry[] {
 function findMisread(value: Node): number | undefined {
   if (value.kind !== 'int') return undefined;
   const digits = String(value.value);
+  // The last test asks for the decimal digits in the text. `0777` has the value 511 too, but is written in octal.
   const isMisread =
     /^[1-7][0-7]{2,3}$/.test(digits) &&
     !usualModes.has(Number(digits)) &&

@@ -68,7 +68,7 @@ export function findUnloadedVars(
         inventoryFolders.some((top) => top !== folder && isWithin(top, folder)),
     );
   // A script or a README may pass the subfolder to `-i`, which makes it an inventory of its own.
-  const isPassed = (folder: string): boolean =>
+  const isPassedAsInventory = (folder: string): boolean =>
     use.text
       .findLines(/(?:-i|inventory)\b/)
       .some((line) => textAt(line).includes(relativePath(project.root, folder)));
@@ -77,8 +77,10 @@ export function findUnloadedVars(
     const parent = dirname(folder);
     if (first === undefined || isLoaded(folder)) return [];
     const isInInventory = subfolders.some((subfolder) => isSamePath(project, subfolder, parent));
-    const mayBeLoaded = isInInventory ? isPassed(parent) : mayHaveReader(project, parent);
-    if (mayBeLoaded || mayBeRead(use, folder, paths)) return [];
+    const mayBeLoadedByOtherRun = isInInventory
+      ? isPassedAsInventory(parent)
+      : mayHoldInventoryOrPlaybook(project, parent);
+    if (mayBeLoadedByOtherRun || mayBeReadIndirectly(use, folder, paths)) return [];
     const message = `no play loads \`${displayName(system, folder)}\`, because Ansible reads it only beside the inventory or beside the file that has the play`;
     const places = betterParents.map(
       (home) => `\`${displayName(system, join(home, basename(folder)))}\``,
@@ -122,10 +124,13 @@ function listTopFolders(
 /** The names under which people keep an inventory out of Git. */
 const usualInventories = ['hosts', 'hosts.ini', 'hosts.yml', 'inventory.ini', 'inventory.yml'];
 
-/** Whether the folder may have another inventory, or a playbook that was not read. */
-function mayHaveReader({ files, root, playbooks }: Project, folder: string): boolean {
+/**
+ * Whether a folder may hold another inventory, or a playbook that was not read. A run with either would load the
+ * `group_vars` and `host_vars` in that folder.
+ */
+function mayHoldInventoryOrPlaybook({ files, root, playbooks }: Project, folder: string): boolean {
   const readPlaybooks = new Set(playbooks.map(({ path }) => path));
-  const isReader = (name: string): boolean => {
+  const mayBeInventoryOrPlaybook = (name: string): boolean => {
     const path = join(folder, name);
     if (name.startsWith('.') || isNeverInventory(path) || readPlaybooks.has(path)) return false;
     if (!files.isFile(path)) return false;
@@ -133,7 +138,7 @@ function mayHaveReader({ files, root, playbooks }: Project, folder: string): boo
     return /hosts|inventory/.test(name) || (source !== undefined && findKind(source) !== 'other');
   };
   return (
-    files.listNames(folder).some(isReader) ||
+    files.listNames(folder).some(mayBeInventoryOrPlaybook) ||
     usualInventories.some((name) => isIgnoredByGit(files.all, root, join(folder, name)))
   );
 }
@@ -142,18 +147,18 @@ function mayHaveReader({ files, root, playbooks }: Project, folder: string): boo
  * Whether a folder may be read in another way: by a vars plugin, through a link, by a play that loads a file by its
  * path, or by a script that copies the folder or sets `--playbook-dir`.
  */
-function mayBeRead(use: VarsUse, folder: string, paths: readonly string[]): boolean {
+function mayBeReadIndirectly(use: VarsUse, folder: string, paths: readonly string[]): boolean {
   const { files, root } = use.project;
   const kind = basename(folder);
   const isLinked = (parent: string): boolean =>
     join(parent, kind) !== folder && isSamePath(use.project, join(parent, kind), folder);
-  const passesOn = new RegExp(
+  const copyOrPlaybookDir = new RegExp(
     String.raw`--playbook-dir|ANSIBLE_PLAYBOOK_DIR|\b(?:ln|cp|rsync|COPY)\b.{0,200}\b${kind}\b`,
   );
   return (
     use.hasVarsPlugins() ||
     walkProject(files.all, root).varsParents.some(isLinked) ||
     paths.some((path) => use.findReader(path) !== undefined) ||
-    use.text.findLines(passesOn).length > 0
+    use.text.findLines(copyOrPlaybookDir).length > 0
   );
 }

@@ -53,15 +53,14 @@ function parseAll(project: Project, texts: JinjaText[]): readonly ParsedJinja[] 
   // A template is read once for each set of options. It is reached if any text that names it is.
   const usagesByTemplate = new Map<string, Usage[]>();
   const addTemplate = (path: string, options: TemplateOptions, usage: Usage): void => {
+    const usages = memo(usagesByTemplate, [path, ...options].join('\n'), () => []);
     // The first usage reads the template. `testAny` keeps the list, and so also sees the usages that are added later.
-    memo(usagesByTemplate, [path, ...options].join('\n'), () => {
-      const usages: Usage[] = [];
+    if (usages.length === 0)
       pushAll(
         texts,
         readTemplate(project, path, options, { ...usage, isReached: testAny(usages) }),
       );
-      return usages;
-    }).push(usage);
+    usages.push(usage);
   };
   for (const text of texts) {
     const { usage, span } = text;

@@ -27,6 +27,7 @@ const mayImport = /^(?:import_tasks|import_role|include)$/;
  * follow. `form` says whether the list holds tasks, handlers, or may hold either.
  */
 export function checkTaskList(list: ListNode, form: Form, { refusals, imports }: Findings): void {
+  // A YAML alias repeats a task or block, which is checked only once.
   const seen = new Set<Node>();
   const enter = ({ items }: ListNode, isInBlock: boolean): void => {
     for (const node of items) {
@@ -122,6 +123,7 @@ function refuseSecondModule(entries: readonly [Entry, ...Entry[]]): readonly Ref
 }
 
 function checkKeywords(entries: readonly Entry[], module: string, form: Form): readonly Refusal[] {
+  // `listen` is a keyword only of handlers, so it is accepted unless the list certainly holds tasks.
   const checked = form === 'tasks' ? entries : entries.filter(({ key }) => key !== 'listen');
   if (module !== 'include_tasks' && module !== 'include_role')
     return checkKeys(checked, 'task', 'keyword of a task');
@@ -157,6 +159,7 @@ function checkLoops(keywords: readonly Entry[]): readonly Refusal[] {
   });
 }
 
+/** The value of the module, and that of `args`, must be a map, a text or empty. `args` may also be an empty list. */
 function checkArguments(module: Entry, task: MapNode): readonly Refusal[] {
   return [module, findEntry(task, 'args') ?? []]
     .flat()

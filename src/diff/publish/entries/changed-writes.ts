@@ -109,8 +109,8 @@ export function describeWrites(
       causes: [],
     }));
     entry.hosts.push(host);
-    // `causes` of a call is a bit mask of the edits that reach it, and `findCauses` searches for those that change it.
-    // Hosts with equal masks are similar, and only the first of them are searched.
+    // `causes` of a call is a bit mask of the edits that reach it, and `findCauses` searches for the edits that really
+    // change the call. Of the hosts with equal masks, only the first `maxSearchedHosts` are searched.
     const similarHosts = memo(
       hostsByEdits(entry),
       writers.map(({ causes }) => causes).join(),

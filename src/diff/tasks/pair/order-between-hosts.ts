@@ -212,10 +212,13 @@ function toMove(
       mapBoth(steps, ({ run }) => itemAt(run.steps, 0)),
       hosts,
     );
+  // A play has not moved as a whole if one of its tasks was in the same play as the passed task on the old side.
   const isWholePlay = tasksOfPlay.every(
     (other) => haveSwapped(other, passed) && other.steps.old.run !== passed.steps.old.run,
   );
   const hosts = new Set(group.flatMap((member) => listHosts(member.task)));
+  // The call of any one host serves to name what was passed. For a whole play, that is the start of the other play, and
+  // otherwise the passed task.
   const [passedHost, passedCalls] = itemAt([...passed.callsByHost()], 0);
   const passedPlay = isWholePlay ? indexPlayCalls(passed, [passedHost]).get(passedHost) : undefined;
   return {

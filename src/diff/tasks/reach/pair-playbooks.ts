@@ -70,6 +70,8 @@ export function* pairPlaybooks(
   const isReached = createPlayTest(catalogs.new.plays.project, edits);
   const runsByPlay = new Map<Play, PlayRun[]>();
   for (const pair of pairPlanned(sides, catalogs)) {
+    // A playbook is compared if it gains or loses a play, or if the change may reach one of its plays. The old plays
+    // count too, since only they still use a removed file, or select a host that has left its group.
     const isCompared =
       !skipsUnaffected ||
       pair.old.length !== pair.new.length ||
@@ -259,14 +261,18 @@ export function createTextTest(
   project: Project,
   test: (text: string) => boolean,
 ): (play: Play) => boolean {
-  const ofScopes = new Map<unknown, boolean>();
-  const hasText = (path: string): boolean => project.files.readIf(path, test) !== undefined;
-  const passes = oncePerKey(
-    (path) => hasText(path) || wordsIn(project).listIncluded(path).some(hasText),
+  // A *scope* is the tasks of a play outside its roles, or one use of a role. Scopes with the same files have the same
+  // `keyOfFiles`, so a role that many plays use is searched once.
+  const answersByScope = new Map<unknown, boolean>();
+  const passesItself = (path: string): boolean => project.files.readIf(path, test) !== undefined;
+  const passesWithIncludes = oncePerKey(
+    (path) => passesItself(path) || wordsIn(project).listIncluded(path).some(passesItself),
   );
   return (play) =>
-    passes(play.node.source.path) ||
+    passesWithIncludes(play.node.source.path) ||
     listDistinctScopes(project, [play]).some((scope) =>
-      memo(ofScopes, keyOfFiles(scope), () => listFilesOfScope(project, scope).some(passes)),
+      memo(answersByScope, keyOfFiles(scope), () =>
+        listFilesOfScope(project, scope).some(passesWithIncludes),
+      ),
     );
 }
