@@ -35,6 +35,7 @@ import { withProgress } from './terminal/progress.js';
 import { expectWorkload } from '../base/platform/capacity.js';
 import { versionText } from '../base/platform/version.js';
 import { withReplyStore } from '../ansible/ordinary/reply-store.js';
+import { rememberingGit } from '../base/git/run-git.js';
 
 /** Like `runProgram`, but knows the terminal of this process, and shows progress during long runs. */
 export async function runWithProgress(
@@ -168,7 +169,10 @@ async function runWithNotices(
   const notices = new Set<string>();
   const system = command.name === '' ? context.system : collectNotices(context.system, notices);
   const options = readOptions(command, parsed);
-  const own = await addExtraVars(addReplyStore(addDisabled(system, options), options), options);
+  const own = await addExtraVars(
+    addReplyStore(addGitMemory(addDisabled(system, options), options), options),
+    options,
+  );
   const run = async (forCommand: System): Promise<CommandResult> =>
     await command.run({ ...context, system: forCommand }, options);
   const result = await ('run-sources' in options ? withSharedSessions(own, run) : run(own));
@@ -180,6 +184,11 @@ async function runWithNotices(
 function addDisabled(system: System, options: DisabledOptions): System {
   const isAsked = options['include-disabled'] === true || options.disabled === true;
   return isAsked ? includingDisabled(system) : system;
+}
+
+/** The commands that read ordinary inventories ask Git the same about each. With `--watch`, the answers may change. */
+function addGitMemory(system: System, options: { readonly watch?: boolean }): System {
+  return 'run-sources' in options && options.watch !== true ? rememberingGit(system) : system;
 }
 
 /** The commands that read ordinary inventories keep Ansible's replies. */

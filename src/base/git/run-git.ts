@@ -2,9 +2,10 @@
  * The one place that starts Git. The repository may be untrusted, so Git runs none of its hooks or
  * monitors, contacts no remote, writes no index, and asks no question.
  */
+import { memo } from '../data/memo.js';
 import { fail, ok, type Result } from '../data/result.js';
 import type { FinishedRun } from '../platform/run-now.js';
-import type { RunOptions, System } from '../platform/system.js';
+import { overlay, type RunOptions, type System } from '../platform/system.js';
 
 export type GitOptions = Pick<RunOptions, 'input'>;
 
@@ -47,6 +48,25 @@ const variables = {
   GIT_ALTERNATE_OBJECT_DIRECTORIES: undefined,
 };
 
+const answers = Symbol('answers of Git');
+
+type Remembering = System & { readonly [answers]?: Map<string, unknown> };
+
+/**
+ * Returns a system on which Git is started once for each question, however many environments and sides ask it. It is
+ * only for a command that ends soon, and that does not ask again after it has changed a repository.
+ */
+export function rememberingGit(system: System): System {
+  const changes: Partial<Remembering> = { [answers]: new Map() };
+  return overlay(system, changes);
+}
+
+/** `question` starts with the name of the calling function, so that equal questions have the same type of answer. */
+function remember<Answer>(system: Remembering, question: unknown[], ask: () => Answer): Answer {
+  const known = system[answers];
+  return known ? (memo(known, JSON.stringify(question), ask) as Answer) : ask();
+}
+
 /** Runs Git in a folder. Any exit code other than 0 is a failure. */
 export async function runGit(
   system: System,
@@ -55,7 +75,9 @@ export async function runGit(
   options: GitOptions = {},
 ): Promise<GitRun> {
   const env = { ...system.env, ...variables };
-  const run = await system.run('git', [...settings, ...args], { cwd: folder, env, ...options });
+  const run = await remember(system, ['runGit', folder, args, options], () =>
+    system.run('git', [...settings, ...args], { cwd: folder, env, ...options }),
+  );
   if (!('exitCode' in run)) return fail({ exitCode: undefined, detail: run.detail });
   const { exitCode, stderr } = run;
   return exitCode === 0 ? ok(run) : fail({ exitCode, detail: stderr });
@@ -69,7 +91,9 @@ export function runGitNow(
   input?: string,
 ): FinishedRun {
   const options = { cwd: folder, env: { ...system.env, ...variables }, input };
-  const run = system.machine().runNow?.('git', [...settings, ...args], options);
+  const run = remember(system, ['runGitNow', folder, args, input], () =>
+    system.machine().runNow?.('git', [...settings, ...args], options),
+  );
   return run ?? { exitCode: null, stdout: new Uint8Array() };
 }
 
