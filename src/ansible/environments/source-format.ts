@@ -61,7 +61,7 @@ function combine(paths: Iterable<string>, find: (path: string) => SourceFormat):
   return format;
 }
 
-const skippedNames = /^\.|^(?:node_modules|host_vars|group_vars|vars_plugins)$/;
+const skippedNames = /^\.|^(?:node_modules|ansible_collections|host_vars|group_vars|vars_plugins)$/;
 const sourceName = /^[^.]+$|\.(?:ya?ml|json|ini|toml|py|sh)$/;
 
 /** `visited` has the real paths of the folders that were entered. */

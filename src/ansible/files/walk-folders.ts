@@ -68,7 +68,10 @@ export function walkFolders(
   return { files, repositories, isComplete: true };
 }
 
-/** A virtual environment of Python has installed packages too. */
+/**
+ * A virtual environment of Python has installed packages too. `MANIFEST.json` marks an installed collection, whose tests
+ * can be thousands of files that no play loads.
+ */
 function listSearched(
   system: System,
   folder: string,
@@ -77,5 +80,7 @@ function listSearched(
 ): readonly string[] {
   if (!isRoot && skipsFolder?.(folder) === true) return [];
   const names = system.listFolder(folder) ?? [];
-  return !isRoot && names.includes('pyvenv.cfg') ? [] : names;
+  if (isRoot) return names;
+  if (names.includes('pyvenv.cfg')) return [];
+  return names.includes('MANIFEST.json') ? names.filter((name) => name !== 'tests') : names;
 }

@@ -30,6 +30,8 @@ const otherFiles = {
   '/net/inventory.yaml': 'exports: {id: {value: 1}}\nhosts: []\n',
   '/w/.old/inventory.yaml': consumer,
   '/w/aws/inventory.yaml': 'plugin: amazon.aws.aws_ec2\nregions: [eu-west-1]\n',
+  '/w/collections/acme/web/MANIFEST.json': '{}',
+  '/w/collections/acme/web/tests/inventory.yaml': consumer,
   '/w/env/lib/inventory.yaml': consumer,
   '/w/env/pyvenv.cfg': '',
   '/w/group_vars/all.yaml': consumer,

@@ -11,7 +11,7 @@ import {
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { resolveRange } from '../../../src/diff/sides/revision-range.js';
-import { runGit } from '../../../src/base/git/run-git.js';
+import { listNamesNow, rememberingGit, runGit } from '../../../src/base/git/run-git.js';
 import { temporaryFolder } from '../../support/ansible.js';
 import { systemIn } from '../../support/golden.js';
 
@@ -49,6 +49,20 @@ describe('Git', () => {
     expect(range.ok && range.value.changed).to.deep.equal([join(folder, 'edited')]);
     expect(readFileSync(join(folder, '.git/index'))).to.deep.equal(index);
     expect(existsSync(join(folder, '.git/ran'))).to.equal(false);
+  });
+
+  it('starts once for each question on a system that remembers', async () => {
+    const folder = repository();
+    const [plain, remembering] = [systemIn(folder), rememberingGit(systemIn(folder))];
+    const ask = async (system: typeof plain) => [
+      await runGit(system, folder, ['ls-files']),
+      listNamesNow(system, folder, ['ls-files', '-z']),
+    ];
+    const before = await ask(remembering);
+    git(folder, 'rm', '--cached', 'edited');
+    expect(await ask(remembering)).to.deep.equal(before);
+    for (const [index, answer] of (await ask(plain)).entries())
+      expect(answer).not.to.deep.equal(before[index]);
   });
 
   it('does not fetch the missing objects of a partial clone', async () => {
