@@ -255,6 +255,7 @@ const replaced = (line: number, first = 1): string =>
 export const overwrittenResults: readonly LintRow[] = [
   ['two alternatives', tasks(onOld, onNew, reader), [replaced(2)]],
   ['two readers', tasks(onOld, onNew, reader, reader), [replaced(2)]],
+  ['a name in quotes', tasks(onOld, onNew.replace('added', '"added"'), reader), [replaced(2)]],
   [
     'conditions of blocks',
     tasks(onOld, '{block: [{ping: {}, register: added}], when: new}', reader),

@@ -103,8 +103,8 @@ export const anyName: NamePattern = ['', ''];
 export function patternsOfRegex(parts: NamePattern): readonly NamePattern[] {
   // The regular expression may be computed itself. A space stands for each unknown part, and so ends a word.
   const expression = parts.join(' ');
-  // With flags such as `(?i)` or an optional group, no word is certain.
-  if (/\(\?[a-z]|\)[?*{]/.test(expression)) return [anyName];
+  // With flags such as `(?i)`, a negation such as `(?!a)` or an optional group, no word is certain.
+  if (/\(\?[a-z!<]|\)[?*{]/.test(expression)) return [anyName];
   return expression.split('|').map((alternative) => {
     // Drop escapes, character classes, and letters that are optional or repeated.
     const fixed = alternative.replaceAll(/\\+.|\[[^\]]{0,200}\]|\w?\{[\d,]*\}|\w[?*]/g, ' ');

@@ -14,7 +14,7 @@ import { findLoop } from '../../analysis/playbooks/tasks.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { oncePerObject } from '../../base/data/memo.js';
 import { redacted } from '../../base/secrecy/secrecy.js';
-import { shorten } from '../../base/text/shorten.js';
+import { onOneLine, shorten } from '../../base/text/shorten.js';
 import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
 import type { Segment } from '../../formats/jinja/template-files.js';
 import { listLeaves } from '../../analysis/host-files/arguments.js';
@@ -163,7 +163,7 @@ function publishOnOneLine(
   const isUndefined = argument.segments.length === 1 && argument.segments.every(isUndefinedName);
   if (secretLeavesOf(call).has(argument) && !isUndefined) return redacted;
   const lines = publishOneSide(asYaml(argument.segments), key, hiding);
-  return lines.map(({ text }) => text.trim()).join(' ⏎ ') || '""';
+  return onOneLine(lines.map(({ text }) => text).join('\n'));
 }
 
 /**

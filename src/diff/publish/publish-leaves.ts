@@ -26,6 +26,7 @@ import type { HidingRules } from './hiding-rules.js';
 import { publishLines } from './publish-lines.js';
 import { openTemplates } from './looked-up-templates.js';
 import { typeOfLeaf } from '../files/call-parts.js';
+import { onOneLine } from '../../base/text/shorten.js';
 
 /** A longer pair of values takes a line for each. */
 const maxPairLength = 90;
@@ -70,7 +71,7 @@ function layOutChangedLines(
     return [line(first.sign === '~' ? ' ' : first.sign, [label, first.text, hiddenRemark])];
   const isReplacement = third === undefined && first.sign === '-' && second.sign === '+';
   if (isReplacement && first.text.length + second.text.length <= maxPairLength)
-    return [arrowLine(label, first.text.trim() || '""', second.text.trim() || '""')];
+    return [arrowLine(label, onOneLine(first.text), onOneLine(second.text))];
   if (third === undefined && hiddenRemark === '')
     return lines.map(({ sign, text }) => line(sign, [label, text]));
   return [

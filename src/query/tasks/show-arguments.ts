@@ -5,6 +5,7 @@ import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
 import type { KeyedValue } from '../../base/secrecy/plain-secrets.js';
 import { isRedacted } from '../../base/secrecy/secrecy.js';
 import { showCode, toParts, textOfParts } from '../render/show-content.js';
+import { onOneLine } from '../../base/text/shorten.js';
 
 export type Shown =
   | string
@@ -123,12 +124,7 @@ export function typedValue([only, second]: readonly Segment[]):
 /** On one line, as in `[nginx, curl]`. */
 export function shownText(value: Shown): string {
   if (Array.isArray(value)) return `[${(value as readonly Shown[]).map(shownText).join(', ')}]`;
-  if (value === null || typeof value !== 'object')
-    return (
-      String(value)
-        .trim()
-        .replaceAll(/\s*\n\s*/g, ' ⏎ ') || '""'
-    );
+  if (value === null || typeof value !== 'object') return onOneLine(String(value));
   return `{${Object.entries(value)
     .map(([key, part]) => `${key}: ${shownText(part)}`)
     .join(', ')}}`;

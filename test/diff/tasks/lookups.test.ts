@@ -47,6 +47,7 @@ const rows: readonly (readonly [string, RegExp | undefined, boolean])[] = [
   ["lookup('vars', *q('varnames', '^port_'))", may, true],
   ["lookup('vars', *q('varnames', '^other_'))", undefined, false],
   ["q('varnames', '(?i)^PORT')", may, true],
+  ["q('varnames', '^(?!ansible_).*_live$')", may, true],
   ["lookup('template', 'ports.j2')", mayOnAll, false],
   ["lookup('first_found', ['{{ port_live }}.yml', 'any.yml'])", may, true],
   ["lookup('first_found', [stage ~ '.yml'])", undefined, false],

@@ -33,26 +33,27 @@ const namelessKinds: ReadonlySet<Input['kind']> = new Set([
   'rendered',
 ]);
 
+/** The file that an input is, or the variable that it is a part of, such as `db` for `db.users[0]`. */
+function ownerOf({ kind, name }: Input): string {
+  return kind === 'unread' || kind === 'file' ? name : name.replace(/[.[].*/s, '');
+}
+
 /**
- * Names the inputs whose texts differ, and the variables that only one side reads. A file has not changed just
- * because only one side reads it. An item is named by its list, since its index may only have shifted.
+ * Names the inputs whose texts differ. A file or variable has not changed just because only one side reads it. An item
+ * is named by its list, since its index may only have shifted.
  */
 function listChangedInputs(inputs: Both<Inputs>): readonly string[] {
+  const listed = mapBoth(inputs, listInputs);
+  const owners = mapBoth(listed, (ofSide) => new Set(ofSide.map(ownerOf)));
   // `givenName` is an internal name under which a template gets a value, and would mean nothing to the reader.
-  const nameable = mapBoth(inputs, (ofSide) =>
-    listInputs(ofSide).filter(
+  const nameable = mapBoth(listed, (ofSide) =>
+    ofSide.filter(
       ({ kind, name }) => name !== '' && name !== givenName && !namelessKinds.has(kind),
-    ),
-  );
-  const readOnOneSide = keepUnshared(nameable, ({ name }) => name);
-  const filesOnOneSide = new Set(
-    [...readOnOneSide.new, ...readOnOneSide.old].flatMap(({ kind, name }) =>
-      kind === 'unread' || kind === 'file' ? name : [],
     ),
   );
   const unshared = keepUnshared(nameable, ({ name, text }) => `${name}\n${text}`);
   const changed = [...unshared.new, ...unshared.old].filter(
-    ({ name }) => !filesOnOneSide.has(name),
+    (input) => owners.old.has(ownerOf(input)) && owners.new.has(ownerOf(input)),
   );
   // An input of the kind `decides` has a text that only serves to notice a change, such as code that only a run
   // evaluates. `unread` stands for a file that was not read. Both are named only if no written value differs.
