@@ -40,7 +40,7 @@ export function findOverwrittenResults({ project }: LintedCode): readonly Foldab
 
 /** A quick test for a text that registers one name twice. */
 function repeatsRegister(text: string): boolean {
-  const names = text.match(/(?<=register: {0,9}["']?)\w+/g) ?? [];
+  const names = Array.from(text.matchAll(/register: *["']?(\w+)/g), ([, name]) => name);
   return new Set(names).size < names.length;
 }
 
