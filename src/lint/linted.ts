@@ -25,7 +25,7 @@ import type { ProjectInputs } from './inputs.js';
 import type { LintSettings } from './settings.js';
 import { serviceFiles } from '../inventory/model/service-files.js';
 import type { MapNode } from '../formats/yaml/node.js';
-import { resolveDeclared } from '../analysis/playbooks/model.js';
+import { resolveDeclared } from '../base/source/path-from.js';
 
 /** Related inventories, and whether the list is complete. */
 export interface Neighbours {

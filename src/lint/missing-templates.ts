@@ -8,7 +8,7 @@ import type { RuleFinding } from './finding.js';
 import type { ProjectInputs } from './inputs.js';
 import { inventoryOf, type Linted, listServicesOfHosts } from './linted.js';
 import type { Spanned } from '../base/source/source.js';
-import { resolveDeclared } from '../analysis/playbooks/model.js';
+import { resolveDeclared } from '../base/source/path-from.js';
 
 export function findMissingTemplates(
   linted: Linted,

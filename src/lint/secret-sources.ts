@@ -9,7 +9,7 @@ import { variableLayers } from '../inventory/model/variable-layers.js';
 import { plain, type Finding } from './finding.js';
 import { filesOf, inventoryOf, type Linted, listServiceTemplates } from './linted.js';
 import { textsIn } from './texts.js';
-import { resolveDeclared } from '../analysis/playbooks/model.js';
+import { resolveDeclared } from '../base/source/path-from.js';
 
 export function findUnusedSecretSources(linted: Linted): Finding[] {
   const { secretSources } = inventoryOf(linted);

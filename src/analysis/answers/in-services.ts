@@ -10,13 +10,14 @@ import type { Service, Template } from '../../inventory/model/inventory.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { layersOf } from '../../ansible/layers/host-layers.js';
 import { readsIn, readsInTemplate } from '../playbooks/file-reads.js';
-import { resolveDeclared, type Play } from '../playbooks/model.js';
+import { type Play } from '../playbooks/model.js';
 import { mapAt, textAt } from '../playbooks/nodes.js';
 import { mayReadByName, readsByName } from '../playbooks/reads.js';
 import type { Plays } from '../traces/open-plays.js';
 import { findThroughAliases } from './aliases.js';
 import { lookInInventory, type Look, toReads } from './look.js';
 import type { Keys } from './origins.js';
+import { resolveDeclared } from '../../base/source/path-from.js';
 
 /**
  * One look for each host and each of its services that reads the variable. `shown` is the inventory with its variables

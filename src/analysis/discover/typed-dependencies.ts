@@ -20,7 +20,7 @@ import { serviceFiles } from '../../inventory/model/service-files.js';
 import { listRecordFiles } from '../../inventory/model/source-files.js';
 import { stateDeclarationOf } from '../../inventory/state/declaration.js';
 import type { Dependencies } from './dependencies.js';
-import { resolveDeclared } from '../playbooks/model.js';
+import { resolveDeclared } from '../../base/source/path-from.js';
 
 interface TypedDependencies {
   /** The files that the inventory itself names. */

@@ -29,7 +29,7 @@ import {
 import { createScopes } from './scopes.js';
 import { notReadable, openSources, type Access } from '../plays/sources.js';
 import { askShared } from './ask-shared.js';
-import { resolveDeclared } from '../playbooks/model.js';
+import { resolveDeclared } from '../../base/source/path-from.js';
 
 interface ConfigWriter {
   /** The end of the empty play, whose variables the templates see. */

@@ -3,12 +3,11 @@
  * knowing any host. The functions here name and compare the places in its files.
  */
 import { positionAt } from '../../base/source/position.js';
-import type { Span, Spanned } from '../../base/source/source.js';
+import type { Span } from '../../base/source/source.js';
 import type { AnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { stringsAt } from './fields.js';
 import type { ProjectFiles, Gap } from './project-files.js';
-import { pathFrom } from '../../base/source/path-from.js';
 
 export interface Project {
   /** The real path of the folder that is searched. */
@@ -193,9 +192,4 @@ export function realFileOf({ files }: Project, { source }: Span): string {
 /** Like `keyOfSpan`, but a file that is also reached through a symbolic link counts once. */
 export function keyOfRealSpan(project: Project, span: Span): string {
   return `${realFileOf(project, span)}:${span.start}`;
-}
-
-/** The absolute form of a path that a typed inventory declares, such as the file of a template. */
-export function resolveDeclared({ span, value }: Spanned<string>): string {
-  return pathFrom(span.source, value);
 }

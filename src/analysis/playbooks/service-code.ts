@@ -9,7 +9,7 @@ import { taskFiles } from '../../inventory/model/service-files.js';
 import { stringAt } from './fields.js';
 import { findRoot } from './find-playbooks.js';
 import { locateForTask } from './locate-files.js';
-import { resolveDeclared, type Project, type Role, type TaskScope } from './model.js';
+import { type Project, type Role, type TaskScope } from './model.js';
 import { openProject } from './project.js';
 import { listTasks } from './scope-files.js';
 import { contentsOf } from './scopes.js';
@@ -17,6 +17,7 @@ import { describeServices } from './service-plays.js';
 import type { Files } from '../../ansible/files/files.js';
 import { itemAt } from '../../base/data/arrays.js';
 import { lastOfEach } from '../../base/data/distinct.js';
+import { resolveDeclared } from '../../base/source/path-from.js';
 
 interface ServiceCode {
   readonly service: Service;

@@ -11,10 +11,11 @@ import type { Node } from '../../formats/yaml/node.js';
 import type { Service } from '../../inventory/model/inventory.js';
 import { everything } from '../../inventory/resolve/select.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
-import { resolveDeclared, type ServicePlay } from './model.js';
+import { type ServicePlay } from './model.js';
 import { serviceVarsKey } from './roles.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 import { textAt, listOf, mapOf } from './nodes.js';
+import { resolveDeclared } from '../../base/source/path-from.js';
 
 export function listServices(inventory: OpenInventory): readonly ServicePlay[] {
   if (inventory.loaded === undefined) return [];

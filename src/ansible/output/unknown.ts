@@ -12,7 +12,7 @@ import { mayBecomeTemplate } from '@inventory-script/jinja/template-markers';
 import { byCodePoint } from '../../base/data/order.js';
 import { shortHash } from '../../base/data/short-hash.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { pathFrom } from '../../base/source/path-from.js';
+import { resolveDeclared } from '../../base/source/path-from.js';
 import { spanOf, type Span } from '../../base/source/source.js';
 import { commandFor } from '../../base/text/own-command.js';
 import { pathText } from '../../base/text/path-text.js';
@@ -146,7 +146,7 @@ function helpFor({ references }: UnknownNode, upstreams: Inventory['upstreams'])
   const names = new Set(references.map((reference) => reference.name.split('.', 1)[0] ?? ''));
   const commands = upstreams.flatMap(({ name, directory }) =>
     names.has(name) && directory !== undefined
-      ? [`\`${commandFor(pathFrom(directory.span.source, directory.value))('apply')}\``]
+      ? [`\`${commandFor(resolveDeclared(directory))('apply')}\``]
       : [],
   );
   return `run ${commands.join(' and ')} first, or remove \`unknown: error\``;

@@ -3,11 +3,16 @@
  * path is first tried relative to the link, then relative to the link's target.
  */
 import { dirname, isAbsolute, resolve } from 'node:path';
-import type { Source } from './source.js';
+import type { Source, Spanned } from './source.js';
 
 /** Resolves a path declared in a loaded file to an absolute path. */
 export function pathFrom({ path, link }: Source, declaredPath: string): string {
   return link?.paths.get(declaredPath) ?? resolve(dirname(path), declaredPath);
+}
+
+/** The same for a path that knows where it is declared, such as the file of a template. */
+export function resolveDeclared({ span, value }: Spanned<string>): string {
+  return pathFrom(span.source, value);
 }
 
 /** Callbacks that resolve symlinks and format paths for messages. */

@@ -79,5 +79,5 @@ function keyOfPlay(side: SideKey, step: Step): string {
  * a playbook through links.
  */
 function keyOfPlace(side: SideKey, { run, node }: Step, { source, start } = node): string {
-  return `${side} ${run.interpreter.project.files.system.realPath(source.path)}:${start}`;
+  return `${side} ${run.project.files.system.realPath(source.path)}:${start}`;
 }

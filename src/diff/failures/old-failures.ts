@@ -100,7 +100,7 @@ function oldRunLackedName({ host, fault, oldCalls }: FaultyCall, name: string): 
  */
 function servesOtherEnvironment(side: PlaySide, faulty: FaultyCall, name: string): boolean {
   const { host, call } = faulty;
-  const { names, hasVault } = readOtherEnvironments(call.step.run.interpreter.project);
+  const { names, hasVault } = readOtherEnvironments(call.step.run.project);
   // Nothing sets the other name for this host, an old task failed without it, and the play does not ask for it.
   const wasLackedHere = (other: string): boolean =>
     findGivenValue(call.step, host, other) === undefined &&

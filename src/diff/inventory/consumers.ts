@@ -11,7 +11,7 @@ import { loadWorkspace } from '../../inventory/load/load.js';
 import type { ParseText } from '../../formats/yaml/read/parse.js';
 import type { System } from '../../base/platform/system.js';
 import { formatLocation } from '../../base/source/position.js';
-import { pathFrom } from '../../base/source/path-from.js';
+import { resolveDeclared } from '../../base/source/path-from.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import type { Files } from '../../ansible/files/files.js';
 import { lastOfEach } from '../../base/data/distinct.js';
@@ -49,10 +49,7 @@ function usesIn(files: System, consumer: string, path: string, parse: ParseText)
   const folder = files.realPath(dirname(path));
   const declarations = definitions
     .flatMap((file) => file.upstreams)
-    .filter(
-      ({ directory }) =>
-        directory && files.realPath(pathFrom(directory.span.source, directory.value)) === folder,
-    );
+    .filter(({ directory }) => directory && files.realPath(resolveDeclared(directory)) === folder);
   const names = new Set(namesOf(declarations));
   return upstreams.uses
     .filter(({ upstream }) => names.has(upstream))

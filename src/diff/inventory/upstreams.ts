@@ -6,7 +6,7 @@ import { identical } from '../../inventory/resolve/unify.js';
 import { typeKey } from '../../inventory/types/data.js';
 import { typeText } from '../../inventory/types/type.js';
 import { relativePath } from '../../base/source/relative-path.js';
-import { pathFrom } from '../../base/source/path-from.js';
+import { resolveDeclared } from '../../base/source/path-from.js';
 import type { ReferenceUse } from '../../inventory/upstream/upstreams.js';
 import type { Change, ComparedValue, Side, Aspect } from '../model/model.js';
 import { secretValue, nodeValue, textValue } from './compared-values.js';
@@ -53,9 +53,7 @@ function compareDeclarations(sides: Both<Side>): Change[] {
   return compareByName('upstream', declared, (name, upstreams) => {
     // The paths are relative to each inventory, so that two copies of a project are equal.
     const folders = mapBoth(upstreams, ({ directory }, side) =>
-      directory
-        ? relativePath(sides[side].folder, pathFrom(directory.span.source, directory.value))
-        : '',
+      directory ? relativePath(sides[side].folder, resolveDeclared(directory)) : '',
     );
     if (folders.old === folders.new) return [];
     const aspects = mapBoth(upstreams, ({ directory }) => ({

@@ -11,7 +11,7 @@ import { readBytes } from '../../base/platform/read-bytes.js';
 import type { System } from '../../base/platform/system.js';
 import { decodeLeniently } from '../../base/source/decode.js';
 import { displayName } from '../../base/source/display-name.js';
-import { pathFrom } from '../../base/source/path-from.js';
+import { resolveDeclared } from '../../base/source/path-from.js';
 import { relativePath } from '../../base/source/relative-path.js';
 import { findIncludedTemplates } from '../../inventory/load/included-templates.js';
 import type { Config, Inventory } from '../../inventory/model/inventory.js';
@@ -51,7 +51,7 @@ export function readTemplates(
 export function locate({ template, copy }: Config): string | undefined {
   const file = template?.file ?? copy;
   if (template?.inline) return `${template.source.path}\n${template.start}`;
-  return file && pathFrom(file.span.source, file.value);
+  return file && resolveDeclared(file);
 }
 
 /** Maps the name of each service to the contents of its roles and task files. */

@@ -6,7 +6,7 @@
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { asLikelyMistake } from '../../base/diagnostics/likely-mistakes.js';
 import { decodeLeniently } from '../../base/source/decode.js';
-import { pathFrom } from '../../base/source/path-from.js';
+import { resolveDeclared } from '../../base/source/path-from.js';
 import type { StateVersion } from './answer.js';
 import { refreshCommand, type RecordContext } from './load-records.js';
 import type { HostSource } from '../model/host-source.js';
@@ -23,7 +23,7 @@ export function isBehindState(
 ): boolean {
   const file = nonEmptyTextAt(hostSource.options, 'file');
   if (file === undefined) return false;
-  const head = context.system.readFile(pathFrom(file.span.source, file.value), headBytes);
+  const head = context.system.readFile(resolveDeclared(file), headBytes);
   return (
     'bytes' in head && mayBeNewer(head.bytes, stored) && hasOtherRecords(context, hostSource, file)
   );

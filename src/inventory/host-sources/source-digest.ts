@@ -7,7 +7,7 @@ import { readSource } from '../load/read-source.js';
 import type { HostSource } from '../model/host-source.js';
 import { nonEmptyTextAt } from '../model/read.js';
 import type { System } from '../../base/platform/system.js';
-import { pathFrom } from '../../base/source/path-from.js';
+import { resolveDeclared } from '../../base/source/path-from.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
 import { parseDocument } from '../../formats/yaml/read/parse.js';
 import { typeKey } from '../types/data.js';
@@ -52,7 +52,7 @@ export function digestDeclaration({ options, fields, where, skipsInvalid }: Host
 export function digestPluginFile(system: System, { options }: HostSource): string | undefined {
   const inventory = nonEmptyTextAt(options, 'inventory');
   if (inventory === undefined || !/\.ya?ml$/.test(inventory.value)) return undefined;
-  const path = pathFrom(inventory.span.source, inventory.value);
+  const path = resolveDeclared(inventory);
   const { value: source } = readSource(system, path, path);
   const root =
     source && /^["']?plugin["']?:|^\{/m.test(source.text)

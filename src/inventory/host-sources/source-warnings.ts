@@ -1,6 +1,6 @@
 /** The warnings that `--list` prints, because they mean that Ansible gets other hosts than the author expects. */
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { pathFrom } from '../../base/source/path-from.js';
+import { resolveDeclared } from '../../base/source/path-from.js';
 import { findIgnoreComments, withoutSilenced } from '../../formats/yaml/ignore-comments.js';
 import type { Document } from '../../formats/yaml/node.js';
 import type { HostSources } from '../model/host-source.js';
@@ -12,10 +12,7 @@ export function listSourceWarnings(
   diagnostics: readonly Diagnostic[],
 ): Diagnostic[] {
   const files = new Set(
-    sources.map(
-      ({ hostSource: { directFile } }) =>
-        directFile && pathFrom(directFile.span.source, directFile.value),
-    ),
+    sources.map(({ hostSource: { directFile } }) => directFile && resolveDeclared(directFile)),
   );
   const warnings = diagnostics.filter(
     ({ code, span, mistake }) =>

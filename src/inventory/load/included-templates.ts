@@ -9,7 +9,7 @@ import type { System } from '../../base/platform/system.js';
 import type { Template } from '../model/inventory.js';
 import { decodeLeniently } from '../../base/source/decode.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
-import { pathFrom } from '../../base/source/path-from.js';
+import { resolveDeclared } from '../../base/source/path-from.js';
 
 interface IncludedTemplate {
   /** The paths that were tried; the last one is the file, if it exists. */
@@ -29,7 +29,7 @@ export function findIncludedTemplates(
   project: ProjectFolders,
 ): ReadonlyMap<string, IncludedTemplate> {
   const { file, inline } = outer;
-  const path = file && pathFrom(file.span.source, file.value);
+  const path = file && resolveDeclared(file);
   const folders = listIncludeFolders(outer, project);
   const outermost =
     path === undefined ? Buffer.from(inline?.value ?? '') : findFirst(system, [path]).bytes;
@@ -51,7 +51,7 @@ export function listIncludeFolders(
   { file, source }: Pick<Template, 'file' | 'source'>,
   { inventoryFolder, playbookFolder }: ProjectFolders,
 ): readonly string[] {
-  const path = file && pathFrom(file.span.source, file.value);
+  const path = file && resolveDeclared(file);
   return [
     ...new Set([
       ...(playbookFolder === undefined ? [] : [playbookFolder]),

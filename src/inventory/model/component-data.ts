@@ -7,7 +7,7 @@ import { posix } from 'node:path';
 import { byCodePoint } from '../../base/data/order.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { collectFromNodes } from '../../formats/yaml/walk.js';
-import { pathFrom } from '../../base/source/path-from.js';
+import { resolveDeclared } from '../../base/source/path-from.js';
 import type { Spanned } from '../../base/source/source.js';
 import { overridePath, unitFilePath } from './claims.js';
 import type {
@@ -75,7 +75,7 @@ function findUnknown(value: Node): Node | undefined {
 }
 
 function absolutePath(file: Spanned<string> | undefined): string | undefined {
-  return file && pathFrom(file.span.source, file.value);
+  return file && resolveDeclared(file);
 }
 
 /**

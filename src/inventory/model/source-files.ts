@@ -1,5 +1,5 @@
 /** The files that decide the records of an inventory's host sources, without reading any of them. */
-import { pathFrom } from '../../base/source/path-from.js';
+import { resolveDeclared } from '../../base/source/path-from.js';
 import { snapshotPath } from './host-source.js';
 import type { FileDefinitions } from './inventory.js';
 import { nonEmptyTextAt, textAt } from './read.js';
@@ -14,7 +14,7 @@ export function listRecordFiles(inventory: string, files: readonly FileDefinitio
       const direct = isText ? nonEmptyTextAt(options, 'file') : undefined;
       const named = direct ?? nonEmptyTextAt(options, 'inventory');
       return [
-        ...(named === undefined ? [] : [pathFrom(named.span.source, named.value)]),
+        ...(named === undefined ? [] : [resolveDeclared(named)]),
         ...(direct === undefined ? [snapshotPath(inventory, key)] : []),
       ];
     });

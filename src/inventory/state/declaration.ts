@@ -4,8 +4,8 @@
  */
 import { basename, dirname, extname, join } from 'node:path';
 import type { FileDefinitions } from '../model/inventory.js';
-import { pathFrom } from '../../base/source/path-from.js';
-import type { Span, Spanned } from '../../base/source/source.js';
+import { pathFrom, resolveDeclared } from '../../base/source/path-from.js';
+import type { Span } from '../../base/source/source.js';
 
 export interface FileState extends Span {
   readonly type: 'file';
@@ -75,14 +75,14 @@ export function stateDeclarationOf(
     case 'file':
       return {
         type: 'file',
-        path: state.file === undefined ? defaultPath : pathOf(state.file),
+        path: state.file === undefined ? defaultPath : resolveDeclared(state.file),
         history: state.history ?? defaultHistory,
         source,
         start,
         end,
       };
     case 'terraform':
-      return { type: 'terraform', path: pathOf(state.file), source, start, end };
+      return { type: 'terraform', path: resolveDeclared(state.file), source, start, end };
     case 's3': {
       const { region, pathStyle, profile, kmsKeyId } = state;
       return {
@@ -101,10 +101,6 @@ export function stateDeclarationOf(
       };
     }
   }
-}
-
-function pathOf({ value, span }: Spanned<string>): string {
-  return pathFrom(span.source, value);
 }
 
 /**

@@ -8,7 +8,7 @@
 import { dirname } from 'node:path';
 import { parseCode, noOptions } from '../../analysis/jinja/parse-code.js';
 import { locate } from '../../analysis/playbooks/locate-files.js';
-import { resolveDeclared, type Project } from '../../analysis/playbooks/model.js';
+import { type Project } from '../../analysis/playbooks/model.js';
 import { hasFixedText, toPattern } from '../../analysis/jinja/name-pattern.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { once, memo } from '../../base/data/memo.js';
@@ -21,6 +21,7 @@ import { listTaskTexts } from './task-texts.js';
 import { listLoadedVariables, listVariableTexts } from './variable-texts.js';
 import { oncePerRun } from '../plays/caches.js';
 import { indexBySpan } from '../../analysis/names/enclosing-spans.js';
+import { resolveDeclared } from '../../base/source/path-from.js';
 
 /** A text with its syntax tree, or with its syntax error. Equal texts share their `statements`. */
 export interface ParsedJinja extends SyntaxCheck {

@@ -20,7 +20,7 @@ import { sketchOf } from '../../formats/yaml/read/sketch.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { inventoryNames } from '../../base/text/inventory-names.js';
 import { memo } from '../../base/data/memo.js';
-import { pathFrom } from '../../base/source/path-from.js';
+import { resolveDeclared } from '../../base/source/path-from.js';
 import type { Steps } from '../../base/data/steps.js';
 import { markSecrets } from '../../inventory/types/sensitive-fields.js';
 import { unknownType } from '../../inventory/types/type.js';
@@ -251,7 +251,7 @@ function upstreamsOf(
 ): ReadonlyMap<string, string> {
   const pathsByName = new Map<string, string>();
   for (const { name, directory } of files.flatMap((file) => file.upstreams)) {
-    const folder = directory && pathFrom(directory.span.source, directory.value);
+    const folder = directory && resolveDeclared(directory);
     const path =
       folder &&
       inventoryNames

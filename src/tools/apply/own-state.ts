@@ -34,7 +34,7 @@ import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { commandFor, type CommandFor } from '../../base/text/own-command.js';
 import { startOf, type Source } from '../../base/source/source.js';
-import { pathFrom } from '../../base/source/path-from.js';
+import { resolveDeclared } from '../../base/source/path-from.js';
 import {
   changeState,
   planChange,
@@ -167,7 +167,7 @@ function waitsOf(
       upstream === name && exported !== undefined ? [`\`--set ${exported}=…\``] : [],
     );
     if (directory === undefined || exports.length === 0) return [];
-    const folder = displayName(system, pathFrom(directory.span.source, directory.value));
+    const folder = displayName(system, resolveDeclared(directory));
     return [
       `\`${commandFor(folder)('apply')}\` (with ${[...new Set(exports)].join(' ')} for values that are not in the inventory)`,
     ];

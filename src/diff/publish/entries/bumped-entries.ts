@@ -107,7 +107,7 @@ function findBump(
   paths: readonly string[],
 ): VersionChange | undefined {
   return paths
-    .flatMap((path) => pathAndParents(run.interpreter.project.files.system.realPath(path)))
+    .flatMap((path) => pathAndParents(run.project.files.system.realPath(path)))
     .flatMap((folder) => byFolder.get(folder) ?? [])[0];
 }
 

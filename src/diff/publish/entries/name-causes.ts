@@ -93,7 +93,7 @@ function indexInputs(call: Call): ReadonlyMap<string, readonly string[]> {
 }
 
 function realPathOf({ step }: Call, path: string): string {
-  const { files, root } = step.run.interpreter.project;
+  const { files, root } = step.run.project;
   return files.system.realPath(resolve(root, path));
 }
 

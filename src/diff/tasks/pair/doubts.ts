@@ -178,7 +178,7 @@ const listWordsOfTasks = oncePerObject(
         if (task === undefined) return [];
         const loads = isInclude(task) || task.action === 'include_vars';
         const read = loads ? task.vars : [node, ...task.vars];
-        return read.flatMap((node) => wordsIn(run.interpreter.project).ofValue(node));
+        return read.flatMap((node) => wordsIn(run.project).ofValue(node));
       }),
     ),
 );
@@ -218,8 +218,7 @@ function isHandedFile(
     );
   }
   const hasPath = (node: Node | undefined): boolean =>
-    node !== undefined &&
-    wordsIn(step.run.interpreter.project).ofValue(node).includes(wordOfPath(path));
+    node !== undefined && wordsIn(step.run.project).ofValue(node).includes(wordOfPath(path));
   const variables = listReaders(wordOfPath(path));
   // A variable counts unless its value on this host is known to lack the path, or to lead to another file.
   const isInVariable = variables.some(

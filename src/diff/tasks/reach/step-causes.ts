@@ -71,7 +71,7 @@ export function createCauseFinder(
    */
   const handedDownBy: (step: Step) => Causes = oncePerObject((step: Step) =>
     (step.task?.vars ?? []).reduce(
-      (sum, vars) => sum | causesOfWords(wordsIn(step.run.interpreter.project).ofValue(vars)),
+      (sum, vars) => sum | causesOfWords(wordsIn(step.run.project).ofValue(vars)),
       filter(step, ofStep(step)) | inheritedCauses(step),
     ),
   );
