@@ -1,7 +1,7 @@
 /**
  * Finds and evaluates the variables that Ansible itself may read to run a task, such as `ansible_port` or
  * `ansible_shell_executable`, so that `diff` sees that `ansible_user: deploy` changes a task which never mentions it.
- * Any plugin can bring more such variables, so each name that starts with `ansible_` and that the project sets counts.
+ * Any plugin can bring more such *settings*, so each name that starts with `ansible_` and that the project sets counts.
  *
  * A `Viewpoint` is a host at a *step*, which is a task, or the start of a play, at one place of a run. A *layer* is one
  * map of variables, such as the `vars` of a play or what a `set_fact` sets.
@@ -51,7 +51,7 @@ export function readAnsibleVariables(
   // `askShared` computes its answer once for all hosts that are alike. Its second argument is the key of the cache.
   const names = skipsInherited
     ? askShared(viewpoint, listChangedSinceStart, listChangedSinceStart).split(' ').filter(Boolean)
-    : listNames(viewpoint);
+    : listSettingNames(viewpoint);
   return names.flatMap((name) => {
     // `readVariable` only serves to rule names out. The result comes from `read`, which evaluates a template as the
     // argument of a module, and so keeps the known parts of a value that only a run completes.
@@ -67,8 +67,8 @@ export function readAnsibleVariables(
 }
 
 /**
- * A copy of the start of a play that sees nothing of what its tasks set. The start itself stands for all tasks of the
- * play, and sees what they may set up to the time `until`.
+ * A copy of the start of a play that sees nothing of what its tasks set. A step sees what is set before its time
+ * `until`. For the real start, which stands for all tasks, that is the end of the play.
  */
 export const beforeTasks = oncePerObject((start: Step): Step => ({ ...start, until: start.time }));
 
@@ -80,7 +80,7 @@ export const beforeTasks = oncePerObject((start: Step): Step => ({ ...start, unt
 function listChangedSinceStart(viewpoint: Viewpoint): string {
   const { step, host } = viewpoint;
   const start = { step: beforeTasks(step.run.steps[0] ?? step), host };
-  const settings = listNames(viewpoint);
+  const settings = listSettingNames(viewpoint);
   const dependencies = withVariablesRead(start, settings);
   // Equal for two steps at which the same layers set these variables. A file that was not read is taken to set nothing.
   const keyOfLayers = (reader: Step): string =>
@@ -123,20 +123,20 @@ function withVariablesRead(viewpoint: Viewpoint, names: readonly string[]): read
  * The names of Ansible's variables that may be set at a step. It may find too many, such as those that a later task
  * sets. A fact that `-e` gives is left out, since it stands for a gathered one.
  */
-function listNames(viewpoint: Viewpoint): readonly string[] {
+function listSettingNames(viewpoint: Viewpoint): readonly string[] {
   const { step, host } = viewpoint;
   const names = new Set([
     // The inventory gives its names as one text, so that hosts with the same names give the same answer.
     ...askView(viewpoint, (view) => view.listAnsibleNames()).split(' '),
     ...listAllLayers(listWrittenLayers(step, host)).flatMap(({ vars }) => ansibleNamesIn(vars)),
-    ...listSetByTasks(step.run),
+    ...listSettingsOfTasks(step.run),
   ]);
   const facts = listGivenFacts(step);
   return [...names].filter((name) => isReadByAnsible(name) && !facts.has(name)).sort();
 }
 
 /** The names that `set_fact`, `add_host` and `include_vars` may set in a playbook. A registered result is no setting. */
-const listSetByTasks = oncePerObject((run: PlayRun): readonly string[] => {
+const listSettingsOfTasks = oncePerObject((run: PlayRun): readonly string[] => {
   // These logs have a *write* for each task that sets variables: `facts` for `set_fact` and `register`, `added` for
   // `add_host`, and `loaded` for `include_vars`.
   const { facts, added, loaded } = run.state;

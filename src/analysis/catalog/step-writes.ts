@@ -14,7 +14,7 @@ import type { MapNode } from '../../formats/yaml/node.js';
 import { stringsIn, mapsOf } from '../playbooks/fields.js';
 import { isTemplated } from '../jinja/name-pattern.js';
 import { mapAt } from '../playbooks/nodes.js';
-import type { TextTest } from '../playbooks/project-files.js';
+import type { ProjectFiles } from '../playbooks/project-files.js';
 import { exposeRole } from '../playbooks/role-order.js';
 import { listAssigned, listRegistered, isOptional } from '../playbooks/tasks.js';
 import { noHost } from '../plays/hosts.js';
@@ -51,11 +51,11 @@ const listRepeatedRoles = oncePerObject(
 export const listWrites = oncePerObject((step: Step): Writes => {
   const { task, use, kind, node } = step;
   const action = task?.action ?? '';
-  const { facts, setsUnlisted } = listFacts(step);
+  const facts = listFacts(step);
   // `group_by` and `add_host` change the groups. `meta: end_host` ends a play for a host, and `meta: "{{ action }}"`
   // may. Every step reads `courseOfRun`, so that word also serves for variables whose names cannot be listed.
   const changesCourse =
-    setsUnlisted ||
+    setsUnlistedNames(step, facts) ||
     /^(?:group_by|add_host)$/.test(action) ||
     (action === 'meta' && /end_|\{/.test(stringsIn([node]).join()));
   const roleParameters =
@@ -81,19 +81,21 @@ export const listWrites = oncePerObject((step: Step): Writes => {
   };
 });
 
+/** The names that `set_fact` sets: the keys of a map that its loop turns into variables, or else its arguments. */
+function listFacts(step: Step): Words {
+  return step.task?.action === 'set_fact'
+    ? (listLoopWords(step) ?? listAssigned(step.task).map(({ key }) => key))
+    : [];
+}
+
 /**
- * The names that `set_fact` sets. `setsUnlisted` is true for a step that may set variables whose names we cannot list:
- * a `set_fact` that computes them, or an `include_vars` with too many candidates to parse.
+ * Whether a step may set variables whose names we cannot list: a `set_fact` that computes them, or an `include_vars`
+ * with too many candidates to parse.
  */
-function listFacts(step: Step): { readonly facts: Words; readonly setsUnlisted: boolean } {
-  if (step.task?.action !== 'set_fact')
-    return {
-      facts: [],
-      setsUnlisted: listFileSets(step).some(({ paths: unparsedPaths }) => unparsedPaths),
-    };
-  // A loop over a map may make a variable of each key. Otherwise, the arguments of the task are the names.
-  const facts = listLoopWords(step) ?? listAssigned(step.task).map(({ key }) => key);
-  return { facts, setsUnlisted: facts.length === 0 || facts.some(isTemplated) };
+function setsUnlistedNames(step: Step, facts: Words): boolean {
+  return step.task?.action === 'set_fact'
+    ? facts.length === 0 || facts.some(isTemplated)
+    : listFileSets(step).some(({ paths: unparsedPaths }) => unparsedPaths);
 }
 
 function listKeys(maps: readonly MapNode[]): Words {
@@ -112,29 +114,15 @@ export const isPrivateRole = oncePerObject(({ kind, use, run, play }: Step): boo
 export const listDefinitions = oncePerObject((step: Step): readonly MapNode[] => {
   const { kind, run } = step;
   const { files } = run.project;
-  const parse = (path: string, test?: TextTest): readonly MapNode[] =>
-    mapsOf(files.parseIf(path, test).root);
-  /**
-   * A *layer* is one map of variables, `vars`. For `include_vars: {file: "{{ os }}.yml", name: x}`, that map has only
-   * the key `x`, and `holds` has the paths of the files that may become its value.
-   */
-  const toMaps = (layers: readonly PlayLayer[]): readonly MapNode[] =>
-    layers.flatMap(({ vars, holds: nestedPaths = [], result: unknownValue }) => {
-      const contents = nestedPaths.flatMap((path) => parse(path));
-      // If the value of `x` is unknown, `vars` does not show what it reads. So each file also gives `{x: content}`.
-      const underName = unknownValue
-        ? contents.map((content) => mapAt(vars, [[vars.entries[0]?.key ?? '', content]]))
-        : [];
-      return [vars, ...contents, ...underName];
-    });
   // A role loads its `defaults/` and `vars/`.
-  if (kind === 'role') return toMaps(listRoleLayers(step));
+  if (kind === 'role') return toMaps(files, listRoleLayers(step));
   // A task loads the files of its `include_vars`.
   if (kind !== 'play')
     return listFileSets(step).flatMap(
       (fileSet) =>
         // Of too many candidates to parse, only those with templates are needed, since the others read nothing.
-        fileSet.paths?.flatMap((path) => parse(path, isTemplated)) ?? toMaps(fileSet(allNames)),
+        fileSet.paths?.flatMap((path) => mapsOf(files.parseIf(path, isTemplated).root)) ??
+        toMaps(files, fileSet(allNames)),
     );
   // A play loads its `vars` and `vars_files`. The name of such a file may be a template, so it is resolved for each
   // host, at the start and at the end of the play.
@@ -144,8 +132,23 @@ export const listDefinitions = oncePerObject((step: Step): readonly MapNode[] =>
       [step, endOf(run)].flatMap((reader) => listVarsFiles({ step: reader, host }, allNames)),
     ),
   );
-  return toMaps([...listPlayVars(run, allNames), ...ofFiles]);
+  return toMaps(files, [...listPlayVars(run, allNames), ...ofFiles]);
 });
+
+/**
+ * A *layer* is one map of variables, `vars`. For `include_vars: {file: "{{ os }}.yml", name: x}`, that map has only
+ * the key `x`, and `holds` has the paths of the files that may become its value. Their maps are listed too.
+ */
+function toMaps(files: ProjectFiles, layers: readonly PlayLayer[]): readonly MapNode[] {
+  return layers.flatMap(({ vars, holds: nestedPaths = [], result: unknownValue }) => {
+    const contents = nestedPaths.flatMap((path) => mapsOf(files.parseIf(path).root));
+    // If the value of `x` is unknown, `vars` does not show what it reads. So each file also gives `{x: content}`.
+    const underName = unknownValue
+      ? contents.map((content) => mapAt(vars, [[vars.entries[0]?.key ?? '', content]]))
+      : [];
+    return [vars, ...contents, ...underName];
+  });
+}
 
 /**
  * The paths of the files of variables that a step may load. `all` has every one, and `holds` only those that become the

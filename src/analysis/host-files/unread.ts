@@ -42,15 +42,18 @@ export function listUnread(viewpoint: Viewpoint, name: string, isTask: boolean):
   const { step } = viewpoint;
   // `isComplete` is false if a source of the inventory was not read.
   const isAllSeen = step.run.interpreter.hosts.isComplete && !mayBeSetUnseen(step, name);
-  return [...listUnreadFiles(viewpoint, isTask), ...(isAllSeen ? [] : [unseenSetter])];
+  return [...listUnreadInputs(viewpoint, isTask), ...(isAllSeen ? [] : [unseenSetter])];
 }
 
 /** The missing roles and unread files of a host, which may set any name. */
-function listUnreadFiles(viewpoint: Viewpoint, isTask: boolean): Inputs {
+function listUnreadInputs(viewpoint: Viewpoint, isTask: boolean): Inputs {
   const { step, host } = viewpoint;
   const { project } = step.run;
   const { files } = project;
-  const gaps = [...listMetGaps(step.run, host), ...(isTask ? listUnreadLayers(viewpoint) : [])];
+  const gaps = [
+    ...listMetGaps(step.run, host),
+    ...(isTask ? listGapsOfVariablesFiles(viewpoint) : []),
+  ];
   const toInput = (path: string): Inputs[number] => {
     const source = files.admits(path) ? files.all.read(path) : undefined;
     return {
@@ -75,15 +78,14 @@ export function listUnreadInInventory(viewpoint: Viewpoint): readonly string[] {
     .filter(Boolean);
 }
 
-/**
- * The gaps that a host has come to in this play and the earlier ones. `keep` caches the answers for this play under the
- * number of all gaps, since a file that is parsed later may add one. `share` computes one for all hosts that are alike.
- */
+/** The gaps that a host has come to in this play and the earlier ones. */
 function listMetGaps(run: PlayRun, host: string): readonly Gap[] {
   const { keep, sharing } = run.interpreter;
   const { runs } = run.state;
+  // A file that is parsed later may add a gap, so the number of gaps is the key under which `keep` caches the answers.
   let gapCount = 0;
   for (let index = 0; index <= run.index; index++) gapCount += runs[index]?.gaps.length ?? 0;
+  // `share` computes one answer for all hosts that are alike.
   return keep(run.gaps, gapCount, () =>
     sharing.share((anyHost) =>
       // A play may have hundreds of gaps, and each undefined name keeps the list. Only encrypted files give distinct
@@ -96,7 +98,7 @@ function listMetGaps(run: PlayRun, host: string): readonly Gap[] {
 }
 
 /** The files of variables that the play and its roles give a step, and that could not be read. */
-function listUnreadLayers({ step, host }: Viewpoint): readonly Gap[] {
+function listGapsOfVariablesFiles({ step, host }: Viewpoint): readonly Gap[] {
   return listAllLayers(listLayers(step, host, [noName])).flatMap(({ gap }) => gap ?? []);
 }
 
@@ -116,26 +118,34 @@ function mayBeSetUnseen({ run, time }: Step, name: string): boolean {
   if (setters.some(({ task }) => !isWholeRun || flagOf(nodeAt(task.args, 'cacheable')) === true))
     return true;
   const plugins = listOwnPlugins(project);
-  const returnsFacts = ({ task }: Step): boolean => {
-    const module = (task && findModule(task.node)?.key.split('.').at(-1)) ?? '';
-    const onlyFact = factOfModule.get(task?.action === 'include_vars' ? task.action : module);
-    if (onlyFact !== undefined) return onlyFact === name;
-    // A module such as `docker_facts`, and any module or action of the project itself, may return any name.
-    return (
-      /_(?:facts|vars)$/.test(module) || plugins.modules.has(module) || plugins.actions.has(module)
-    );
-  };
   /** The time of the first task of a play that may return the name as a fact. */
   const findFirstTime = (earlier: PlayRun): number =>
     keep(
       earlier,
       `returns ${name}`,
-      () => listSteps(earlier.steps).find(returnsFacts)?.time ?? Infinity,
+      () =>
+        listSteps(earlier.steps).find((step) => mayReturnFact(step, name, plugins))?.time ??
+        Infinity,
     );
   // A vars plugin may set any name. A task counts if it runs no later than this step, whose position is its `time`.
   return (
     plugins.hasVarsPlugin ||
     run.state.runs.some((earlier) => earlier.index <= run.index && findFirstTime(earlier) <= time)
+  );
+}
+
+/** Whether the module of a step may return the name as a fact. `plugins` are those of the project itself. */
+function mayReturnFact(
+  { task }: Step,
+  name: string,
+  plugins: ReturnType<typeof listOwnPlugins>,
+): boolean {
+  const module = (task && findModule(task.node)?.key.split('.').at(-1)) ?? '';
+  const onlyFact = factOfModule.get(task?.action === 'include_vars' ? task.action : module);
+  if (onlyFact !== undefined) return onlyFact === name;
+  // A module such as `docker_facts`, and any module or action of the project itself, may return any name.
+  return (
+    /_(?:facts|vars)$/.test(module) || plugins.modules.has(module) || plugins.actions.has(module)
   );
 }
 
@@ -167,7 +177,7 @@ export function listVaultsAt(viewpoint: Viewpoint): readonly string[] {
 
   return [
     ...listUnreadInInventory(viewpoint),
-    ...listUnreadLayers(viewpoint).map(({ span }) => span.source.path),
+    ...listGapsOfVariablesFiles(viewpoint).map(({ span }) => span.source.path),
   ].filter((path) => files.readIf(path, isVaultText));
 }
 
@@ -176,6 +186,6 @@ export function hasUnread(step: Step, host: string): boolean {
   return askShared(
     { step, host },
     hasUnread,
-    (viewpoint) => listUnreadFiles(viewpoint, true).length > 0,
+    (viewpoint) => listUnreadInputs(viewpoint, true).length > 0,
   );
 }

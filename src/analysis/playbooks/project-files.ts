@@ -46,6 +46,172 @@ export interface Gap {
   readonly submodule?: string;
 }
 
+/** `root` is undefined if there is a gap, or if the file was not worth parsing. */
+export interface ParsedFile {
+  readonly root?: Node | undefined;
+  readonly gap?: Gap | undefined;
+}
+
+/** Decides from its text alone whether a file can matter. */
+export type TextTest = (text: string) => boolean;
+
+export interface ProjectFiles extends ProjectPaths {
+  /** All files, also those outside the project. */
+  readonly all: Files;
+  /** The file, if its text passes the test and it may be read. */
+  readIf(path: string, test?: TextTest): Source | undefined;
+  /** Parses the file if its text passes the test. Every value of an encrypted file is sensitive. */
+  parseIf(path: string, test?: TextTest): ParsedFile;
+  /** Records a gap. Equal calls return the same object. */
+  readonly note: (kind: Gap['kind'], name: string, span: Span, message: string) => Gap;
+  /** Like `note`, for a gap with further fields. */
+  keepGap(gap: Gap): Gap;
+  /** The gaps that were met so far. */
+  gaps(): readonly Gap[];
+  /**
+   * Decrypts the files that `parseIf` has met so far. True if it has tried any, which changes their content or their
+   * gap.
+   */
+  decrypt(openKeyring: () => Decrypter): Promise<boolean>;
+  /**
+   * Keeps a result that depends on the content of files, until `decrypt` changes any. `owner` is the whole key, so each
+   * owner must be used for only one result, of one type.
+   */
+  keep<T>(owner: object, compute: () => T): T;
+}
+
+/** No playbook or template is that large, and parsing it would take seconds. */
+export const maxLength = 4 * 1024 * 1024;
+/** A listing of folders stops after this many files and folders. */
+export const maxEntries = 100_000;
+
+/** A file that was read, which has a `text`, or else the kind and the reason of its gap. */
+type Content = Source | { readonly kind: Gap['kind']; readonly reason: string };
+
+/**
+ * `roots` are the real paths of the project's folders. `isInInstalled` says whether a real path outside them may be
+ * read too.
+ */
+export function openProjectFiles(
+  all: Files,
+  roots: readonly string[],
+  isInInstalled: (path: string) => boolean = () => false,
+): ProjectFiles {
+  // `paths.admits` says whether a path may be read.
+  const paths = openProjectPaths(all.system, roots, isInInstalled, maxEntries);
+  const gaps = new Map<string, Gap>();
+  /** The content of each file that was read. `decrypt` replaces that of a vault file. */
+  const contents = new Map<string, Content>();
+  const parsed = new Map<string, ParsedFile>();
+  /** The vault files that `parseIf` has met, and those of them that `decrypt` has tried. */
+  const vaultFiles = new Set<string>();
+  const triedVaultFiles = new Set<string>();
+  const contentOf = (path: string): Content => memo(contents, path, () => readContent(all, path));
+  const keptResults = new Map<object, unknown>();
+  const gapRecorder = createGapRecorder(gaps);
+  const withGap = (kind: Gap['kind'], path: string, reason: string): ParsedFile => ({
+    gap: gapRecorder.keepGap(gapOfFile(all.system, kind, path, reason)),
+  });
+  const parse = (path: string, source: Source): ParsedFile => {
+    if (!paths.admits(path)) return withGap('outside', path, 'is outside the project');
+    const result = all.parse(source);
+    if (!result.ok) return withGap('invalid', path, describeError(result.error));
+    const isSecret = vaultFiles.has(path) || all.isUnlocked(path);
+    return { root: isSecret ? asSensitive(result.value) : result.value };
+  };
+  return {
+    ...paths,
+    all,
+    // `note`, `keepGap` and `gaps`.
+    ...gapRecorder,
+    keep: <T>(owner: object, compute: () => T) => memo(keptResults, owner, compute) as T,
+    readIf(path, test) {
+      const source = contentOf(path);
+      return 'text' in source && passes(source, test) && paths.admits(path) ? source : undefined;
+    },
+    parseIf(path, test) {
+      const source = contentOf(path);
+      if (!('text' in source)) return withGap(source.kind, path, source.reason);
+      if (isVaultText(source.text) && paths.admits(path)) {
+        // `isVaultText` holds for a file of git-crypt too. No password opens such a file, so it stays out of
+        // `vaultFiles`, which `decrypt` goes through.
+        if (!isGitCryptText(source.text)) vaultFiles.add(path);
+        return withGap('encrypted', path, vaultFiles.has(path) ? 'is encrypted' : lockedByGitCrypt);
+      }
+      return passes(source, test) ? memo(parsed, path, () => parse(path, source)) : {};
+    },
+    async decrypt(openKeyring) {
+      let hasTriedAny = false;
+      for (const path of vaultFiles) {
+        const source = contentOf(path);
+        if (triedVaultFiles.has(path) || !('text' in source) || !openKeyring().isConfigured)
+          continue;
+        triedVaultFiles.add(path);
+        const result = await all.decrypt(source, openKeyring());
+        // The gap "is encrypted" no longer holds: the file is now readable, or has another reason.
+        gaps.delete(keyOfGap('encrypted', source.name, path));
+        const reason = result.ok ? '' : `cannot be decrypted (${result.error.message})`;
+        contents.set(path, result.ok ? result.value : { kind: 'encrypted', reason });
+        hasTriedAny = true;
+      }
+      if (hasTriedAny) keptResults.clear();
+      return hasTriedAny;
+    },
+  };
+}
+
+/** The methods that record gaps in the map `gaps`, each once. */
+function createGapRecorder(
+  gaps: Map<string, Gap>,
+): Pick<ProjectFiles, 'note' | 'keepGap' | 'gaps'> {
+  const keep = (gap: Gap): Gap =>
+    memo(gaps, keyOfGap(gap.kind, gap.name, gap.span.source.path, gap.span.start), () =>
+      withShortName(gap),
+    );
+  return {
+    note: (kind, name, span, message) => keep({ kind, name, span, message }),
+    keepGap: keep,
+    gaps: () => distinctGaps(gaps.values()),
+  };
+}
+
+function keyOfGap(kind: Gap['kind'], name: string, path: string, start = 0): string {
+  return `${kind} ${name}\n${path}:${start}`;
+}
+
+/** The first gap of each kind and name. */
+export function distinctGaps<T extends Pick<Gap, 'kind' | 'name'>>(
+  gaps: Iterable<T>,
+): readonly T[] {
+  return firstOfEach(gaps, ({ kind, name }) => `${kind} ${name}`);
+}
+
+function describeError({ span, code }: Diagnostic): string {
+  return `has an error in line ${positionAt(span.source, span.start).line} (${code})`;
+}
+
+function readContent(all: Files, path: string): Content {
+  const read = all.read(path, maxLength);
+  if (read.ok) return read.value;
+  switch (read.error.failure) {
+    case 'missing':
+      return { kind: 'missing-file', reason: 'does not exist' };
+    case 'too-large':
+      return { kind: 'limit', reason: 'is larger than 4 MiB' };
+    case 'not-text':
+      return { kind: 'invalid', reason: 'is not UTF-8 text' };
+    default:
+      return { kind: 'invalid', reason: `cannot be opened (${read.error.detail})` };
+  }
+}
+
+const maxNameLength = 300;
+
+function withShortName(gap: Gap): Gap {
+  const name = shorten(gap.name, maxNameLength);
+  return { ...gap, name, message: gap.message.replace(gap.name, () => name) };
+}
+
 /** Tells a gap from the role, use or file that was looked for, which has no `message`. */
 export function isGap(outcome: object): outcome is Gap {
   return 'message' in outcome;
@@ -65,15 +231,6 @@ const lockedByGitCrypt = 'is encrypted with git-crypt';
 export function isOfGitCrypt({ kind, message }: Gap): boolean {
   return kind === 'encrypted' && message.endsWith(lockedByGitCrypt);
 }
-
-/** `root` is undefined if there is a gap, or if the file was not worth parsing. */
-export interface ParsedFile {
-  readonly root?: Node | undefined;
-  readonly gap?: Gap | undefined;
-}
-
-/** Decides from its text alone whether a file can matter. */
-export type TextTest = (text: string) => boolean;
 
 const resultsOf = oncePerObject((test: TextTest) =>
   oncePerObject(({ text }: Source) => test(text)),
@@ -134,158 +291,4 @@ export const isPlainText: TextTest = (text) => !isVaultText(text);
 /** Whether a file is encrypted as a whole. Unlike its text from `readIf`, this does not change once it is decrypted. */
 export function isEncrypted({ all }: ProjectFiles, path: string): boolean {
   return isVaultText(readSource(all, path)?.text ?? '');
-}
-
-export interface ProjectFiles extends ProjectPaths {
-  /** All files, also those outside the project. */
-  readonly all: Files;
-  /** The file, if its text passes the test and it may be read. */
-  readIf(path: string, test?: TextTest): Source | undefined;
-  /** Parses the file if its text passes the test. Every value of an encrypted file is sensitive. */
-  parseIf(path: string, test?: TextTest): ParsedFile;
-  /** Records a gap. Equal calls return the same object. */
-  readonly note: (kind: Gap['kind'], name: string, span: Span, message: string) => Gap;
-  /** Like `note`, for a gap with further fields. */
-  keepGap(gap: Gap): Gap;
-  /** The gaps that were met so far. */
-  gaps(): readonly Gap[];
-  /**
-   * Decrypts the files that `parseIf` has met so far. True if it has tried any, which changes their content or their
-   * gap.
-   */
-  decrypt(openKeyring: () => Decrypter): Promise<boolean>;
-  /**
-   * Keeps a result that depends on the content of files, until `decrypt` changes any. `owner` is the whole key, so each
-   * owner must be used for only one result, of one type.
-   */
-  keep<T>(owner: object, compute: () => T): T;
-}
-
-/** No playbook or template is that large, and parsing it would take seconds. */
-export const maxLength = 4 * 1024 * 1024;
-/** A listing of folders stops after this many files and folders. */
-export const maxEntries = 100_000;
-
-/** A file that was read, which has a `text`, or else the kind and the reason of its gap. */
-type Content = Source | { readonly kind: Gap['kind']; readonly reason: string };
-
-/**
- * `roots` are the real paths of the project's folders. `isInInstalled` says whether a real path outside them may be
- * read too.
- */
-export function openProjectFiles(
-  all: Files,
-  roots: readonly string[],
-  isInInstalled: (path: string) => boolean = () => false,
-): ProjectFiles {
-  // `paths.admits` says whether a path may be read.
-  const paths = openProjectPaths(all.system, roots, isInInstalled, maxEntries);
-  const gaps = new Map<string, Gap>();
-  /** The content of each file that was read. `decrypt` replaces that of a vault file. */
-  const contents = new Map<string, Content>();
-  const parsed = new Map<string, ParsedFile>();
-  /** Maps each vault file that was asked for to whether decrypting it has been tried. */
-  const vaultFiles = new Map<string, boolean>();
-  const contentOf = (path: string): Content => memo(contents, path, () => readContent(all, path));
-  const keptResults = new Map<object, unknown>();
-  const gapRecorder = createGapRecorder(gaps);
-  const withGap = (kind: Gap['kind'], path: string, reason: string): ParsedFile => ({
-    gap: gapRecorder.keepGap(gapOfFile(all.system, kind, path, reason)),
-  });
-  const parse = (path: string, source: Source): ParsedFile => {
-    if (!paths.admits(path)) return withGap('outside', path, 'is outside the project');
-    const result = all.parse(source);
-    if (!result.ok) return withGap('invalid', path, describeError(result.error));
-    const isSecret = vaultFiles.has(path) || all.isUnlocked(path);
-    return { root: isSecret ? asSensitive(result.value) : result.value };
-  };
-  return {
-    ...paths,
-    all,
-    ...gapRecorder,
-    keep: <T>(owner: object, compute: () => T) => memo(keptResults, owner, compute) as T,
-    readIf(path, test) {
-      const source = contentOf(path);
-      return 'text' in source && passes(source, test) && paths.admits(path) ? source : undefined;
-    },
-    parseIf(path, test) {
-      const source = contentOf(path);
-      if (!('text' in source)) return withGap(source.kind, path, source.reason);
-      if (isVaultText(source.text) && paths.admits(path)) {
-        // `isVaultText` holds for a file of git-crypt too. No password opens such a file, so it stays out of
-        // `vaultFiles`, which `decrypt` goes through.
-        if (!isGitCryptText(source.text)) memo(vaultFiles, path, () => false);
-        return withGap('encrypted', path, vaultFiles.has(path) ? 'is encrypted' : lockedByGitCrypt);
-      }
-      return passes(source, test) ? memo(parsed, path, () => parse(path, source)) : {};
-    },
-    async decrypt(openKeyring) {
-      let hasTriedAny = false;
-      for (const [path, wasTried] of vaultFiles) {
-        const source = contentOf(path);
-        if (wasTried || !('text' in source) || !openKeyring().isConfigured) continue;
-        vaultFiles.set(path, true);
-        const result = await all.decrypt(source, openKeyring());
-        // The gap "is encrypted" no longer holds: the file is now readable, or has another reason.
-        gaps.delete(keyOf('encrypted', source.name, path));
-        const reason = result.ok ? '' : `cannot be decrypted (${result.error.message})`;
-        contents.set(path, result.ok ? result.value : { kind: 'encrypted', reason });
-        hasTriedAny = true;
-      }
-      if (hasTriedAny) keptResults.clear();
-      return hasTriedAny;
-    },
-  };
-}
-
-/** The methods that record gaps in the map `gaps`, each once. */
-function createGapRecorder(
-  gaps: Map<string, Gap>,
-): Pick<ProjectFiles, 'note' | 'keepGap' | 'gaps'> {
-  const keep = (gap: Gap): Gap =>
-    memo(gaps, keyOf(gap.kind, gap.name, gap.span.source.path, gap.span.start), () =>
-      withShortName(gap),
-    );
-  return {
-    note: (kind, name, span, message) => keep({ kind, name, span, message }),
-    keepGap: keep,
-    gaps: () => distinctGaps(gaps.values()),
-  };
-}
-
-function keyOf(kind: Gap['kind'], name: string, path: string, start = 0): string {
-  return `${kind} ${name}\n${path}:${start}`;
-}
-
-/** The first gap of each kind and name. */
-export function distinctGaps<T extends Pick<Gap, 'kind' | 'name'>>(
-  gaps: Iterable<T>,
-): readonly T[] {
-  return firstOfEach(gaps, ({ kind, name }) => `${kind} ${name}`);
-}
-
-function describeError({ span, code }: Diagnostic): string {
-  return `has an error in line ${positionAt(span.source, span.start).line} (${code})`;
-}
-
-function readContent(all: Files, path: string): Content {
-  const read = all.read(path, maxLength);
-  if (read.ok) return read.value;
-  switch (read.error.failure) {
-    case 'missing':
-      return { kind: 'missing-file', reason: 'does not exist' };
-    case 'too-large':
-      return { kind: 'limit', reason: 'is larger than 4 MiB' };
-    case 'not-text':
-      return { kind: 'invalid', reason: 'is not UTF-8 text' };
-    default:
-      return { kind: 'invalid', reason: `cannot be opened (${read.error.detail})` };
-  }
-}
-
-const maxNameLength = 300;
-
-function withShortName(gap: Gap): Gap {
-  const name = shorten(gap.name, maxNameLength);
-  return { ...gap, name, message: gap.message.replace(gap.name, () => name) };
 }

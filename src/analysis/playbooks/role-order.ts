@@ -372,8 +372,7 @@ export function dropRepeatsOf<T extends Pick<VarsSource, 'condition'>>(
     const origin = originOf(source);
     if (certainlyLater.has(origin)) continue;
     if (source.condition === undefined) certainlyLater.add(origin);
-    else if (possiblyLater.has(origin)) continue;
-    else possiblyLater.add(origin);
+    else if (!addIfNew(possiblyLater, origin)) continue;
     kept.push(source);
   }
   return kept.reverse();

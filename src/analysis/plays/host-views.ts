@@ -56,6 +56,9 @@ export interface SeenHost {
   readonly listLayers: () => readonly Layer[];
 }
 
+/** Finds a host in one view. */
+type HostLookUp = (host: string) => SeenHost;
+
 /** Hosts that have joined the same groups are viewed together once there are more than this. */
 const maxAlone = 8;
 
@@ -96,8 +99,8 @@ export function openFolderViews(
   const selectImplicit = once(
     () => inventory.select({ ...everything, hosts: ['localhost'] }).value,
   );
-  // For each key, which `see` makes, a function that gives the hosts of that view.
-  const views = new Map<string, (host: string) => SeenHost>();
+  // The cache of `see`.
+  const lookUps = new Map<string, HostLookUp>();
 
   const folderViews: FolderViews = {
     listEffective,
@@ -114,18 +117,20 @@ export function openFolderViews(
     see(folder, host, joined) {
       const { links } = joined;
       const effective = keepEffective(joined, () => listEffective(folder));
-      // One view serves many hosts, so the key has no host. It only says which hosts the view has: those of `resolved`
-      // if this one is among them (`isAsked`), else the `localhost` that Ansible makes up (`isImplicit`), else all.
-      const isAsked = byName(resolved).has(host);
+      // One view serves many hosts, so the key has no host. It only says which hosts are viewed together:
+      // - the hosts of `resolved`, if this host is among them;
+      // - else the `localhost` that Ansible makes up, if this host is that one;
+      // - else all hosts.
+      const isInResolved = byName(resolved).has(host);
       const isImplicit = host === inventory.implicitHost;
-      const key = JSON.stringify([folder.path, effective, links, isAsked, isImplicit]);
-      const view = (selected: ResolvedInventory): ((name: string) => SeenHost) =>
+      const key = JSON.stringify([folder.path, effective, links, isInResolved, isImplicit]);
+      const viewJoined = (selected: ResolvedInventory): HostLookUp =>
         indexHosts(
           computeView(folder, selected, { addedGroups: () => effective, addedLinks: links }).value,
         );
       const selectOthers = isImplicit ? selectImplicit : selectAll;
-      const viewedTogether = isAsked ? resolved : selectOthers();
-      return memo(views, key, () => openViews(viewedTogether, view, effective.length > 0))(host);
+      const together = isInResolved ? resolved : selectOthers();
+      return memo(lookUps, key, () => viewLazily(together, viewJoined, effective.length > 0))(host);
     },
     async decrypt(openKeyring) {
       const fileCount = inventory.varsFiles.size;
@@ -133,7 +138,7 @@ export function openFolderViews(
         await viewAsPlayDecrypted(inventory, selected, { ...request, openKeyring });
       // `varsFiles` has the files that were read, so it grows with a new one. The cached views lack that file.
       const hasOpened = inventory.varsFiles.size > fileCount && openKeyring().isConfigured;
-      if (hasOpened) views.clear();
+      if (hasOpened) lookUps.clear();
       return hasOpened;
     },
   };
@@ -172,13 +177,12 @@ function selectListed(
 /**
  * Returns a function that views a host, normally by viewing all hosts at once. Of the hosts that have joined groups,
  * the first few are viewed alone, since most other hosts have joined other groups and will not use the view.
- * `view` computes a view of the `selected` hosts, and returns a function that looks up one of them.
  */
-function openViews(
+function viewLazily(
   all: ResolvedInventory,
-  view: (selected: ResolvedInventory) => (host: string) => SeenHost,
+  view: (selected: ResolvedInventory) => HostLookUp,
   hasJoined: boolean,
-): (host: string) => SeenHost {
+): HostLookUp {
   const alone = new Map<string, SeenHost>();
   const seeAll = once(() => view(all));
   return (host) =>
@@ -217,7 +221,7 @@ function listEffectiveGroups(
   return new Set([...groupsWithFiles, ...inventory.listGroups().map(({ name }) => name)]);
 }
 
-function indexHosts(view: ResolvedInventory): (host: string) => SeenHost {
+function indexHosts(view: ResolvedInventory): HostLookUp {
   const describe = oncePerObject((host: ResolvedHost): SeenHost => ({
     variables: variablesOfHost(view, host),
     listLayers: once(() => layersOf(host, view.inventory)),

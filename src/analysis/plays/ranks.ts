@@ -65,8 +65,8 @@ export interface Question extends Viewpoint {
 }
 
 /** `include_vars`, and above it `set_fact` and `register`. */
-const ofTasks: readonly Rank<Question>[] = [
-  (question) => listLoaded(findLoads(question, 'variables'), question),
+const ranksOfTasks: readonly Rank<Question>[] = [
+  (question) => listLayersOfLoads(findLoads(question, 'variables'), question),
   (question) => replacing(listSetByTasks(question.step.run.state.facts, question)),
 ];
 
@@ -74,7 +74,7 @@ const ofTasks: readonly Rank<Question>[] = [
  * The files that `community.sops.load_vars` has loaded as facts of the host. They rank below the variables of a play.
  */
 const ofLoadedFacts: Rank<Question> = (question) =>
-  listLoaded(findLoads(question, 'facts'), question);
+  listLayersOfLoads(findLoads(question, 'facts'), question);
 
 /**
  * The ranks that lose to the inventory, lowest first: the defaults of all visible roles, and then those of the role
@@ -97,7 +97,7 @@ export const aboveInventory: readonly Rank<Question>[] = [
   ({ step, names }) => replacing(step.run.interpreter.layers.load(listTaskVars(step), names)),
   // An explanation shows the unread files of `include_vars` in their rank. For a value, they are the lowest rank.
   (question) => (question.wants === 'layers' ? listUnread(question) : []),
-  ...ofTasks,
+  ...ranksOfTasks,
   ({ step, names }) => step.scope.role().params(names),
   (question) => replacing(listParams(question)),
   listGivenVars,
@@ -107,7 +107,7 @@ export const aboveInventory: readonly Rank<Question>[] = [
 export const aboveInHostvars: readonly Rank<Question>[] = [
   listAddHostVars,
   ofLoadedFacts,
-  ...ofTasks,
+  ...ranksOfTasks,
   listGivenVars,
 ];
 
@@ -120,20 +120,24 @@ export function readRanks(
   name: string,
 ): Value {
   step.run.namesRead.add(name);
-  const { hosts, sharing, takesVisible } = step.run.interpreter;
+  const {
+    hosts: { world: standInWorld },
+    sharing,
+    takesVisible,
+  } = step.run.interpreter;
   const value = chooseValue(
     ranks,
     { step, host, isTesting, names: [name], wants: 'value' },
     name,
     takesVisible,
   );
-  // If an inventory cannot be read, made-up hosts (`standIns`) take the place of its hosts, and may get the variable
-  // from there. Through `sharing.ask`, the result is shared only among hosts that give the same answer.
+  // `standInWorld` is set if an inventory cannot be read. Made-up hosts (`standIns`) then take the place of its hosts,
+  // and may get the variable from there. `sharing.ask` records the question, so no real host shares their result.
   const mayBeSetUnseen =
     value === notSet &&
-    hosts.world !== undefined &&
+    standInWorld !== undefined &&
     mayComeFromInventory(name) &&
-    sharing.ask((asked) => hosts.world?.standIns.has(asked) === true, host);
+    sharing.ask((asked) => standInWorld.standIns.has(asked), host);
   return mayBeSetUnseen ? ofUnseenInventory : value;
 }
 
@@ -191,6 +195,7 @@ const itemSources = oncePerObject((task: NonNullable<Step['task']>): readonly Va
   listLoopVariables(task).map((name) => ({
     kind: 'loop_var',
     from: mapAt(task.node, [[name, undecidedAt(task.node)]]),
+    // The condition completes "may apply …": the variable exists only within this task.
     condition: 'only there',
   })),
 );
@@ -209,22 +214,22 @@ function listExposed(question: Question, part: keyof RoleSources): readonly Play
   if (run.exposures.length === 0 || question.host === noHost) return loadedWithPlay;
   const loadHighestFirst = (sources: readonly VarsSource[]): readonly PlayLayer[] =>
     run.interpreter.layers.load(sources, question.names).toReversed();
-  // Both collections of layers are filled from the highest to the lowest, and turned around at the end.
+  // `visitChanges` goes through what earlier tasks may have done, latest first, until its callback returns true. So
+  // both collections of layers are filled from the highest to the lowest, and turned around at the end.
   const addedByIncludes: PlayLayer[] = [];
   const bottomCopies = new Set<PlayLayer>();
-  // The includes and imports that have certainly run, among those visited so far.
-  const exposedLater = new Set<RoleUse>();
-  // `visitChanges` goes through what earlier tasks may have done, latest first, until its callback returns true.
+  const certainlyExposedLater = new Set<RoleUse>();
   visitChanges(findExposures(run, question.names), question, (exposure, isCertain) => {
     // Of the repeats of one import, only the last counts.
-    if (exposure.isRepeated === true && exposedLater.has(exposure.use)) return false;
-    if (isCertain) exposedLater.add(exposure.use);
-    const sources = isCertain ? exposure[part] : asUnexposed(exposure)[part];
+    if (exposure.isRepeated === true && certainlyExposedLater.has(exposure.use)) return false;
+    if (isCertain) certainlyExposedLater.add(exposure.use);
+    const sources = isCertain ? exposure[part] : asPossiblyExposed(exposure)[part];
     const isCertainRepeat = isCertain && exposure.isRepeated === true;
     if (isCertainRepeat) for (const layer of loadHighestFirst(sources)) bottomCopies.add(layer);
     // `maySkipInOldest` marks the sources as ones that only may apply, depending on the version of ansible-core.
     const ofExposure = loadHighestFirst(isCertainRepeat ? maySkipInOldest(sources) : sources);
     pushAll(addedByIncludes, ofExposure);
+    // For a value, nothing below a winner is needed.
     return question.wants === 'value' && ofExposure.some(isWinner);
   });
   const layers = [...loadedWithPlay, ...addedByIncludes.reverse()];
@@ -234,7 +239,7 @@ function listExposed(question: Question, part: keyof RoleSources): readonly Play
 }
 
 /** The variables of a role that only may have been included. */
-const asUnexposed = oncePerObject(({ use, defaults, vars }: Exposure): RoleSources => {
+const asPossiblyExposed = oncePerObject(({ use, defaults, vars }: Exposure): RoleSources => {
   const condition = `after the task at ${lineOf(use.node)}`;
   return { defaults: onCondition(defaults, condition), vars: onCondition(vars, condition) };
 });
@@ -244,17 +249,17 @@ const asUnexposed = oncePerObject(({ use, defaults, vars }: Exposure): RoleSourc
  */
 export function findExposures(run: PlayRun, names: Names): readonly Write<Exposure>[] {
   const { keep, layers } = run.interpreter;
-  const list = keep(run.exposures, keyOfNames(names), () => ({
+  const cache = keep(run.exposures, keyOfNames(names), () => ({
     writes: [] as Write<Exposure>[],
     checked: 0,
   }));
   const setsName = ({ defaults, vars }: Exposure): boolean =>
     layers.load([...defaults, ...vars], names).length > 0;
   // `guesses` lists all roles that the include may lead to, which are the same for any host.
-  for (const write of run.exposures.slice(list.checked))
-    if (write.guesses(noHost).some(setsName)) list.writes.push(write);
-  list.checked = run.exposures.length;
-  return list.writes;
+  for (const write of run.exposures.slice(cache.checked))
+    if (write.guesses(noHost).some(setsName)) cache.writes.push(write);
+  cache.checked = run.exposures.length;
+  return cache.writes;
 }
 
 /**
@@ -285,7 +290,7 @@ const asPossible = oncePerObject((layer: PlayLayer): PlayLayer => ({
 
 /** The files of `include_vars` that cannot be read. For a value, these count only if nothing sets the variable. */
 export function listUnread(question: Question): readonly PlayLayer[] {
-  return listLoaded(question.step.run.state.unread, question);
+  return listLayersOfLoads(question.step.run.state.unread, question);
 }
 
 /** The tasks that load a file with one of the names, either as variables or as facts. */
@@ -299,7 +304,10 @@ function findLoads({ step, names }: Question, as: 'variables' | 'facts'): readon
  * The layers of the files that `include_vars` has loaded before the step, as far as the question needs them. A `Write`
  * is one such task, and its `Stack` is a function that gives the layers of its files for some names.
  */
-function listLoaded(writes: readonly Write<Stack>[], question: Question): readonly PlayLayer[] {
+function listLayersOfLoads(
+  writes: readonly Write<Stack>[],
+  question: Question,
+): readonly PlayLayer[] {
   const { names, host, wants, step } = question;
   if (writes.length === 0 || host === noHost || wants === 'written') return [];
   const listsUnreadFiles = writes === step.run.state.unread;

@@ -91,7 +91,7 @@ export interface EvaluatorOptions extends SecretOptions {
 
 interface State extends FrameState {
   readonly convert: Converter;
-  /** Tries templates that the result does not need in a second evaluator (`trial.ts`). Undefined in that evaluator. */
+  /** Undefined in the second evaluator, which makes the trials. */
   readonly trial: Trial | undefined;
 }
 
@@ -101,6 +101,8 @@ export function createEvaluator(
   options: EvaluatorOptions = {},
 ): Evaluator {
   const parsed = options.parsed ?? createParsed();
+  // A second evaluator tries the templates that Ansible evaluates although the result does not need them, such as the
+  // other keys of a map. `failsAsWhole` says whether any template in a variable fails.
   const trial = createTrial(inventory, (withoutNotes) =>
     assembleEvaluator(withoutNotes, { parsed }),
   );
@@ -119,8 +121,8 @@ function assembleEvaluator(
   trial?: Trial,
 ): Evaluator {
   const state = createState(inventory, options, trial);
-  const { interpreter, stack, lookUp } = state;
   return {
+    // The state supplies `openScope`, `scopeInHostvars`, `listPaths` and `isWritten`.
     ...state,
     inventory,
     parts: { ...state, finish: (span, action) => finish(state, span, action) },
@@ -132,12 +134,12 @@ function assembleEvaluator(
     evaluateExpression: (scope, { text, node }, span, asksInventory = false) => {
       state.noteWritten(text);
       return finish(state, span, () =>
-        interpreter.render(
+        state.interpreter.render(
           { text, statements: [{ type: 'output', value: node }] },
           {
             lookUp: (name) =>
-              lookUp(scope, name, asksInventory ? findHidden(scope, name) : undefined),
-            finder: finderOf(stack, scope),
+              state.lookUp(scope, name, asksInventory ? findHidden(scope, name) : undefined),
+            finder: finderOf(state.stack, scope),
           },
         ),
       );
@@ -152,24 +154,28 @@ function createState(
 ): State {
   const { interpreter = createFileInterpreter(), noteRead } = options;
   const stack: Frame[] = [];
-  const current = (): Frame => innermost(stack);
+  const currentFrame = (): Frame => innermost(stack);
   const isPasswordName = createPasswordTest();
-  const secrets = createSecretReader(current, options);
+  const secrets = createSecretReader(currentFrame, options);
   const convert = createConverter({
+    // These callbacks mark the current frame as secret when a secret is read.
     ...secrets,
     isPasswordName,
     noteRead,
     noteOrigin: (origin) => {
-      inheritOrigin(current(), origin);
+      inheritOrigin(currentFrame(), origin);
     },
   });
   const state: State = {
+    // `parse`, `listPaths`, `noteWritten` and `isWritten`.
     ...createTemplateReader(options.parsed),
+    // `openScope`, `scopeInHostvars` and `lookUp`.
     ...createScopes(inventory, {
-      current,
+      current: currentFrame,
       convert,
       trial,
       spend: interpreter.spend,
+      // A scope calls this when a template reads a placeholder. By then, `state` is complete.
       resolve: (scope, node, path) => {
         noteRead?.(node, path, scope);
         return readResult(state, scope, node, path);
@@ -182,6 +188,7 @@ function createState(
     oldCore: inventory.controller?.oldCore,
     trial,
     stack,
+    // `latest` lets one host reuse the frames of another, whose reads `noteRead` would then miss.
     latest: noteRead ? undefined : new Map(),
   };
   return state;
@@ -252,6 +259,8 @@ function finish(
   const node = result.kind === 'value' ? nodeOfResult(result.value, span, true) : undefined;
   if (node === undefined) {
     const failure = describeFailure(result);
+    // `hideValues` drops a message that may quote a secret. `allowForUnread` adds that an unread file may set an
+    // undefined variable.
     const obstacle = allowForUnread(
       secrecy.readsHidden ? hideValues(failure, isWritten) : failure,
       caller.hasUnreadFiles,

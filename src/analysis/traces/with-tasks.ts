@@ -64,9 +64,11 @@ interface TaskOptions extends Pick<EvaluatorOptions, 'reveals'> {
 }
 
 /**
- * Calls `attempt` with the tasks, and again whenever something that it needs has been decrypted: a `!vault` value
- * (`withVault`), a file of a play (`withDecrypted`), or a variables file of another host (`complete`). `subject` has
- * the hosts in question, whose variables files must have been read.
+ * Calls `attempt` with the tasks. `subject` has the hosts in question, whose variables files must have been read.
+ * Three wrappers, from the innermost, call `attempt` again once something that it has missed can be read:
+ * 1. `withVault`, for a `!vault` value;
+ * 2. `withDecrypted`, for an encrypted file of a play;
+ * 3. `otherHosts.complete`, for a variables file of another host.
  */
 export async function withTasks<T>(
   subject: Subject,
@@ -85,7 +87,7 @@ export async function withTasks<T>(
   };
 
   const otherHosts = createOtherHosts(inventory, request);
-  const runAttempt = (): Promise<T> =>
+  const attemptWithVaultValues = (): Promise<T> =>
     withVault(openKeyring, (decrypt) => {
       const buildTask = createTaskBuilder(otherHosts, notes.inHostvars, { decrypt, reveals });
       const opener: TaskOpener = {
@@ -110,11 +112,12 @@ export async function withTasks<T>(
       };
       return attempt(listTasks, opener);
     });
-  const runWithPlayFiles = (): Promise<T> =>
-    usesPlays ? namedPlays().withDecrypted(openKeyring, runAttempt) : runAttempt();
-  // If a template has met variables files of other hosts that can still be read, it is evaluated again.
-  const result = await runWithPlayFiles();
-  return (await otherHosts.complete()) ? await runWithPlayFiles() : result;
+  const attemptWithPlayFiles = (): Promise<T> =>
+    usesPlays
+      ? namedPlays().withDecrypted(openKeyring, attemptWithVaultValues)
+      : attemptWithVaultValues();
+  const result = await attemptWithPlayFiles();
+  return (await otherHosts.complete()) ? attemptWithPlayFiles() : result;
 }
 
 /**

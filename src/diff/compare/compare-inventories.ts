@@ -78,9 +78,8 @@ export async function compareChosen(
   settings: ListSettings,
 ): Promise<Result<readonly ComparedEntry[], GitFailure>> {
   const { system } = machine;
-  // The main inventory is compared even if the change does not affect it. With `isSole`, which is true or undefined,
-  // there is one inventory, and it is the main one. With several inventories, there is a main one only in the output
-  // for programs (JSON). It is then the default inventory (`isMain`), and not just a subfolder of that (`isPart`).
+  // The main inventory is compared even if the change does not affect it. A sole inventory is always the main one.
+  // Among several, only JSON (for `programs`) has a main one: the default inventory, and not just a subfolder of it.
   const main = pairs.find(
     (pair) =>
       settings.isSole ??
@@ -113,13 +112,9 @@ export async function compareChosen(
       entries.set(pair, { ...entry, coverage: claimCauses(machine, pair), unfetched });
       continue;
     }
-    const coveredByOthers = skeletons.has(pair)
-      ? [...entries.values()].flatMap(coverageIfRead)
-      : [];
-    // The changed files that reach only this folder. Undefined unless it may be a skeleton, and another inventory was
-    // read.
-    const filesOnlyHere =
-      coveredByOthers.length > 0 ? listLoneEdits(machine, pair, coveredByOthers) : undefined;
+    const filesOnlyHere = skeletons.has(pair)
+      ? listFilesOnlyIn(machine, pair, [...entries.values()])
+      : undefined;
     if (filesOnlyHere?.length === 0) {
       entries.set(
         pair,
@@ -145,24 +140,33 @@ export async function compareChosen(
   return ok(pairs.flatMap((pair) => entries.get(pair) ?? []));
 }
 
-/** The changed files that an inventory accounts for; nothing if its hosts could not be read. */
-function coverageIfRead({ inventory: { outcome }, coverage }: ComparedEntry): FileCoverage | [] {
-  const isRead =
-    outcome.status === 'compared'
-      ? areHostsKnown(outcome.result.comparison)
-      : outcome.status === 'unaffected';
-  return (isRead ? coverage : undefined) ?? [];
+/** The changed files that a skeleton uses, and none of the `others`. Undefined if none of those could be read. */
+function listFilesOnlyIn(
+  machine: Machine,
+  skeleton: InventoryPair,
+  others: readonly ComparedEntry[],
+): readonly string[] | undefined {
+  const coverageOfOthers = others.flatMap(({ inventory: { outcome }, coverage }) => {
+    const isRead =
+      outcome.status === 'compared'
+        ? areHostsKnown(outcome.result.comparison)
+        : outcome.status === 'unaffected';
+    return (isRead ? coverage : undefined) ?? [];
+  });
+  return coverageOfOthers.length > 0
+    ? listLoneEdits(machine, skeleton, coverageOfOthers)
+    : undefined;
 }
 
-/** An entry without any messages of the sides. `isReached` says that only the files of its plays have changed. */
+/** An entry without any messages of the sides. */
 function toEntry(
   { file, causes = [] }: InventoryPair,
   outcome: ComparedEntry['inventory']['outcome'],
   isMainInventory: boolean,
-  isReached = false,
+  isReachedOnlyByPlays = false,
 ): ComparedEntry {
   return {
-    inventory: { file, causes, isReached, isMain: isMainInventory, outcome },
+    inventory: { file, causes, isReached: isReachedOnlyByPlays, isMain: isMainInventory, outcome },
     counted: [],
     advisory: [],
   };
@@ -177,9 +181,8 @@ function chooseSources(
   given: InventoryPair,
   settings: ListSettings,
 ): InventoryPair {
-  const { system } = machine;
   const needsHosts = given.causes !== undefined || settings.standIns === 'accepted';
-  const pair = needsHosts && lacksHosts(system, given) ? dropEmptyFolders(given) : given;
+  const pair = needsHosts && lacksHosts(machine.system, given) ? dropEmptyFolders(given) : given;
   return settlePrivateSources(machine, pair, settings);
 }
 
@@ -253,11 +256,11 @@ function mayBeAffected(machine: Machine, pair: InventoryPair, settings: ListSett
 }
 
 /**
- * If only the files of its plays have changed (`isReached`), an unreadable inventory fails the command only with
- * `--fail-on`, or if all inventories are required.
+ * If only the files of its plays have changed, an unreadable inventory fails the command only with `--fail-on`,
+ * or if all inventories are required.
  */
-function mayFail(isReached: boolean, { play, areRequired }: ListSettings): boolean {
-  return !isReached || play.failOn !== undefined || areRequired;
+function mayFail(isReachedOnlyByPlays: boolean, { play, areRequired }: ListSettings): boolean {
+  return !isReachedOnlyByPlays || play.failOn !== undefined || areRequired;
 }
 
 /**

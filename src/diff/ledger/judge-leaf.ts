@@ -45,8 +45,10 @@ export interface Change {
 
 /** The first rule that fits wins. */
 export function judgeLeaf(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
-  // The `stage` of the finding says what the comparison of tasks has made of the unit. It is `skipped` if no host runs
-  // it, `traced` if it looked unchanged and was not evaluated, and otherwise `equal` or `differs`.
+  // The `stage` of the finding says what the comparison of tasks has made of the unit:
+  // - `skipped`: no host runs it.
+  // - `traced`: it looked unchanged, and was not evaluated.
+  // - `equal`, `differs`: it was evaluated on both sides, with this result.
   const finding = findingOfUnit(change.evidence, unit);
   if (finding?.stage === 'differs' && !isUnprintedOuterKeyword(change, unit, leaf)) return shown;
   // A label, such as `name`, only describes. A leaf `survives` if the other side has it too, perhaps spelled
@@ -166,23 +168,28 @@ export function isExtractedOrTemplate(
   unit: PlacedUnit,
   leaf: Leaf,
 ): boolean {
-  const computes = ({ value, role }: Leaf): boolean => role === 'condition' || isTemplate(value);
   const rivals = counterparts.listRivals(unit, leaf);
-  if (computes(leaf)) return rivals.length > 0;
-  // The leaf is a literal, such as `/etc/motd`. If its rival just reads a variable, such as `motd_path`, and the change
-  // adds or edits that variable, one of its values must be this literal or a template. `counterparts.variables` has
-  // only the edited variables, so `values` is undefined for any other rival, which then counts.
-  return rivals.filter(computes).some((rival) => {
-    // `spell` gives a normal form of the value, which is `template {{motd_path}}` for `"{{ motd_path }}"`.
-    const [, name = ''] = /^template \{\{(\w+)\}\}$/.exec(spell(rival)) ?? [];
-    const values = counterparts.variables[otherOf(unit.side)]
-      .get(name)
+  if (isCode(leaf)) return rivals.length > 0;
+  // The leaf is the literal `/etc/motd`, and its rival is code. `spell` gives the normal form of a value.
+  return rivals.filter(isCode).some((rival) => {
+    // This matches the normal form of a sole variable: `template {{motd_path}}`.
+    const [, variable = ''] = /^template \{\{(\w+)\}\}$/.exec(spell(rival)) ?? [];
+    const editedValues = counterparts.variables[otherOf(unit.side)]
+      .get(variable)
       ?.flatMap(({ leaves }) => leaves);
+    // If the change adds or edits `motd_path`, one of its values must be `/etc/motd` or a template. Any other rival
+    // counts as it is.
     return (
-      values === undefined ||
-      values.some(({ value }) => isTemplate(value) || spell({ ...leaf, value }) === spell(leaf))
+      editedValues === undefined ||
+      editedValues.some(
+        ({ value }) => isTemplate(value) || spell({ ...leaf, value }) === spell(leaf),
+      )
     );
   });
+}
+
+function isCode({ value, role }: Leaf): boolean {
+  return role === 'condition' || isTemplate(value);
 }
 
 /**
@@ -209,14 +216,19 @@ function changesOnlyScope(
   const inherited = evidence
     .listSurroundings(unit)
     .flatMap((node) => readKeywordOf(node, leaf.scope, key));
-  if (inherited.length === 0) return offByDefault.has(key) && spell(leaf) === 'bool false';
+  if (inherited.length === 0) return offByDefault.has(key) && isFalse(leaf);
   return inherited.some(
     (outer) => outer.keys.join() === leaf.keys.join() && spell(outer) === spell(leaf),
   );
 }
 
 function gathersNothing(play: Node): boolean {
-  return readKeywordOf(play, 'play', 'gather_facts').some((leaf) => spell(leaf) === 'bool false');
+  return readKeywordOf(play, 'play', 'gather_facts').some(isFalse);
+}
+
+/** Whether a keyword is off, in any spelling, such as `false` or `no`. */
+function isFalse(leaf: Leaf): boolean {
+  return spell(leaf) === 'bool false';
 }
 
 /** The leaves of the keyword `key` of a play, block or role entry. */

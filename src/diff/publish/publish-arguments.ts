@@ -187,46 +187,48 @@ export function publishCall(
       (entry) => [entry.key, entry.value],
     ),
   );
-  /** Whether an argument has a `{{ … }}`, and differs from that of the other item. */
-  const tellsItemsApart = (name: string, value: Argument): boolean => {
-    const other = fellow && partsOfCall(fellow).args.get(name);
-    const segments = listLeaves(value).flat();
-    return (
-      segments.some(({ kind }) => kind === 'value') &&
-      (other === undefined || nameOf(segments) !== nameOf(listLeaves(other).flat()))
-    );
-  };
   const isInLoop = listChain(call.step).some((step) => step.task && findLoop(step.task));
   const scriptLines: ChangeLine[] = [];
-  // The `name=value` of each shown argument. A script goes to `scriptLines` instead.
-  const texts = [...partsOfCall(call).args].flatMap(([name, value]) => {
+  const texts: string[] = [];
+  for (const [name, value] of partsOfCall(call).args) {
     const isFreeForm = name === 'cmd' || name === '_raw_params';
     const isWritten = task === undefined || isFreeForm || written.has(name);
-    const isShown = isEdited ? isWritten : isInLoop && tellsItemsApart(name, value);
-    if (!isShown) return [];
+    const isShown = isEdited ? isWritten : isInLoop && tellsItemsApart(name, value, fellow);
+    if (!isShown) continue;
     // The conditions in `that` of an `assert` are shown as code.
     const checks = call.checks
       ?.get(name)
       ?.map((check) => publishCondition(check.written, key, hiding));
-    if (checks) return shorten(`${name}=[${checks.join(', ')}]`, 400);
     const hidingOfArgument = forArgument(hiding, name, value);
-    // A command is a script if it has several lines. `true` makes `splitLines` read it as shell code.
-    const mayBeScript = isFreeForm && value.kind === 'leaf' && !secretLeavesOf(call).has(value);
-    if (mayBeScript && splitLines(value.segments, true).length > 1) {
+    if (checks) texts.push(shorten(`${name}=[${checks.join(', ')}]`, 400));
+    else if (isFreeForm && value.kind === 'leaf' && isPublicScript(call, value))
       pushAll(scriptLines, publishOneSide(value.segments, key, hidingOfArgument));
-      return [];
+    else {
+      const text = publishOnOneLine(call, value, key, hidingOfArgument);
+      const code = textOf(written.get(name));
+      // `name: "{{ packages }}"` gives a whole list. If `text` has code in place of some items, that template is
+      // shown instead.
+      const isPartlyCode = value.kind !== 'leaf' && code !== undefined && text.includes('{{');
+      const shown = isPartlyCode ? showCode(code, true) : text;
+      texts.push(shorten(isFreeForm ? shown : `${name}=${shown}`, 160));
     }
-    const text = publishOnOneLine(call, value, key, hidingOfArgument);
-    const code = textOf(written.get(name));
-    // If one template gives a whole list or map, and `text` has code in place of some of its values, the template is
-    // shown instead.
-    const shown =
-      value.kind !== 'leaf' && code !== undefined && text.includes('{{')
-        ? showCode(code, true)
-        : text;
-    return shorten(isFreeForm ? shown : `${name}=${shown}`, 160);
-  });
+  }
   return texts.length === 0
     ? scriptLines
     : [line(' ', [shorten(texts.join(' '), 400)]), ...scriptLines];
+}
+
+/** Whether an argument has a `{{ … }}`, and differs from the same argument in the call for another item. */
+function tellsItemsApart(name: string, value: Argument, otherCall: Call | undefined): boolean {
+  const otherValue = otherCall && partsOfCall(otherCall).args.get(name);
+  const segments = listLeaves(value).flat();
+  return (
+    segments.some(({ kind }) => kind === 'value') &&
+    (otherValue === undefined || nameOf(segments) !== nameOf(listLeaves(otherValue).flat()))
+  );
+}
+
+/** Whether a command is no secret, and has several lines. `true` makes `splitLines` read it as shell code. */
+function isPublicScript(call: Call, command: Extract<Argument, { kind: 'leaf' }>): boolean {
+  return !secretLeavesOf(call).has(command) && splitLines(command.segments, true).length > 1;
 }

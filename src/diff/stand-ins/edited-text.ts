@@ -11,6 +11,7 @@ import { pushAll } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { codeRanges } from '../../formats/jinja/scan-jinja.js';
 import { concatBoth, mapBoth, otherOf, sideKeys, type Both } from '../model/both.js';
+import { isOnBothSides } from '../inventory/pair-lists.js';
 import { listUnits, matchUnits, type PlacedUnit } from '../ledger/find-edits.js';
 import { spell, textOf } from '../ledger/spelling.js';
 import {
@@ -64,10 +65,10 @@ export function readEditedText(
   const conditions: string[] = [];
   for (const file of joinRenamed(files, sides.new.renamedPlaybooks)) {
     // A YAML file is split into units, such as tasks and variables. Any other file is compared line by line.
-    const { old, new: current } = mapBoth(file, (path, key) =>
+    const units = mapBoth(file, (path, key) =>
       /\.ya?ml$/.test(path) ? listUnits(filesOf[key], key, path) : undefined,
     );
-    if (old === undefined || current === undefined) {
+    if (!isOnBothSides(units)) {
       for (const { line, isNextEdited } of listEditedLines(sides, file)) {
         pushAll(code, listCode(line));
         // If the line after an `if` is edited too, the whole block has probably been added or removed. Only an `if`
@@ -77,7 +78,7 @@ export function readEditedText(
       continue;
     }
     // A unit is edited if the other side has no equal one. Its *leaves* are its single values.
-    const { edited } = matchUnits({ old, new: current });
+    const { edited } = matchUnits(units);
     pushAll(conditions, listEditedConditions(edited));
     for (const { kind, name, side, leaves } of concatBoth(edited)) {
       if (kind === 'variable') variables[side].add(name);

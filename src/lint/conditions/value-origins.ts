@@ -160,10 +160,9 @@ function follow(
 }
 
 /** The value of a map or list under a key. Without a key, all that it holds. */
-function pick(outer: Node, key: string | undefined): readonly Node[] {
+function pick(outer: Node, key: string | undefined): Node | readonly Node[] {
   if (key === undefined) return listParts(outer).slice(0, maxReads);
-  const part = childOf(outer, key);
-  return part === undefined ? [] : [part];
+  return childOf(outer, key) ?? [];
 }
 
 function followName(name: string, search: OriginSearch): readonly Node[] {

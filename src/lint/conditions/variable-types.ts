@@ -64,23 +64,26 @@ export function openVariableTypes(
     const task = owners.at(-1);
     // `failed_when` and the like see what their own task registers, and `when` does not.
     const reader = { source, owners, seesOwnResult: keyword !== 'when' };
-    const byPath = new Map<string, readonly PossibleType[]>();
+    const typesByDepthAndPath = new Map<string, readonly PossibleType[]>();
     let reads = 0;
-    // `depth` counts the variables through which the look-up has come. For `when: tls` with `tls: "{{ site.tls }}"`,
-    // the path `tls` is looked up at depth 0, and `site.tls` at depth 1. The cache belongs to these conditions alone,
-    // so its key needs no task or file.
+    // The two functions below call each other, one level deeper for each template on the way:
+    //
+    //     when: tls                # `tls` is looked up at depth 0
+    //     tls: "{{ site.tls }}"    # so `site.tls` is looked up at depth 1
+    //
+    // `lookUpAt` only adds a cache to `findTypes`.
     const lookUpAt =
       (depth: number): LookUp =>
       (path) =>
-        memo(byPath, JSON.stringify([depth, path]), () => findTypes(path, depth));
+        memo(typesByDepthAndPath, JSON.stringify([depth, path]), () => findTypes(path, depth));
     const findTypes = (path: VariablePath, depth: number): readonly PossibleType[] => {
       const [name, ...keys] = withoutHostvars(path);
       if (depth > maxDepth || ++reads > maxReads) return unknown;
-      // `lookInto` takes one key, and gives the types under it. The variable is one that Ansible sets, the item of
-      // the loop, or one that the project defines.
+      // `lookInto` takes one key, and gives the types under it. First come the variables that Ansible sets.
       const ofAnsible = findOwnType(name);
       if (ofAnsible !== undefined) return keys.reduce(lookInto, ofAnsible);
       const lookUpDeeper = lookUpAt(depth + 1);
+      // Then the item of the task's loop, and last the variables that the project defines.
       if (name === findItemName(task))
         return unlessMixed(keys.reduce(lookInto, ofItems(task, lookUpDeeper)));
       const definitions = listDefinitions(name, source.path);
@@ -91,7 +94,7 @@ export function openVariableTypes(
           : keys.reduce(lookInto, ofDefinition(name, definition, lookUpDeeper));
       // True if the condition itself reads the variable of its own host. A value in `hostvars`, or one that another
       // value needs, may have been set for another host or task, so it need not reach this task.
-      const isDirect = depth === 0 && path[0] === name;
+      const isReadByCondition = depth === 0 && path[0] === name;
       // `chooseDefinitions` keeps the definitions that can reach the task, and `weighValues` marks the types of
       // those that may lose. It can ask the three questions below.
       return weighValues(chooseDefinitions(project, definitions, reader, name), typesOf, {
@@ -102,7 +105,7 @@ export function openVariableTypes(
         runsWith: (definition) => runsWith(definition, source),
         // Does a play, role or task set it, without the text alone showing that this task gets it?
         needsRun: (definition) =>
-          isDirect && isOfPlays(definition) && !isAtHand(project, definition, reader),
+          isReadByCondition && isOfPlays(definition) && !isAtHand(project, definition, reader),
       });
     };
     return lookUpAt(0);
@@ -166,7 +169,7 @@ const ofEncrypted = {
 export function ofValue(node: Node | undefined, lookUp: LookUp): readonly PossibleType[] {
   if (node === undefined || isSensitive(node)) return unknown;
   // The types under a key of a map. For a list, or without a key, those of all items.
-  const at = (key?: string): readonly PossibleType[] => {
+  const typesAt = (key?: string): readonly PossibleType[] => {
     if (node.kind !== 'map' || key === undefined)
       return listParts(node).length > maxPossibles
         ? unknown
@@ -189,7 +192,7 @@ export function ofValue(node: Node | undefined, lookUp: LookUp): readonly Possib
       return ofConstant(null);
     case 'list':
     case 'map':
-      return [{ type: node.kind, isTrue: listParts(node).length > 0, at }];
+      return [{ type: node.kind, isTrue: listParts(node).length > 0, at: typesAt }];
     default:
       return unknown;
   }

@@ -49,26 +49,26 @@ export function findMisspelled(
   const findExcuse = excuseFinder(files);
   const checkTwin = (variable: Variable, twin: string): UnreadFinding | [] => {
     const { name, layer, entry } = variable;
-    // Both names are meant if one is the private form of the other, or if the value reads the twin.
+    // Both names are intended if one is the private form of the other, or if the value reads the twin.
     const isPrivate = twin === `_${name}` || name === `_${twin}`;
     if (isPrivate || listNeeded(entry.value).some((need) => need.name === twin)) return [];
     const twinRead = findTwinRead(twin);
     if (twinRead === undefined) return [];
     // `name-pairs.ts` joins the findings that have the same pair of names.
     const pair = { unread: name, meant: twin, mayBeRead: mayRunMissingRole(variable) };
-    // The excuse is that a missing role may read the variable.
+    // How likely it is that a missing role reads the variable: `weak`, `good`, `full`, or undefined if it is not.
     const excuse = findExcuse(name, twin, pair.mayBeRead);
     if (excuse === 'full') return [];
     // Whoever sets both names in one place has not confused them.
-    const mayBeMeant = excuse === 'good' || findEntry(layer.vars, twin) !== undefined;
-    // A name that may be meant gets a hint in the inventory, and nothing in a play or role.
-    if (mayBeMeant && !isOfInventory(layer)) return [];
+    const mayBeIntended = excuse === 'good' || findEntry(layer.vars, twin) !== undefined;
+    // A name that may be intended gets a hint in the inventory, and nothing in a play or role.
+    if (mayBeIntended && !isOfInventory(layer)) return [];
     // A weak excuse does not count among the variables of another role.
     const mentionsMissingRole =
       excuse === 'good' || (excuse === 'weak' && !layer.kind.startsWith('role_'));
     const message = `nothing reads \`${name}\`${mentionsMissingRole ? ', unless a role that is not installed does' : ''}`;
     const finding = reportUnread(entry, message, twin, twinRead);
-    if (mayBeMeant || mentionsMissingRole) return { diagnostic: asHint(finding), pair };
+    if (mayBeIntended || mentionsMissingRole) return { diagnostic: asHint(finding), pair };
     // If a value needs the twin, `lint/undefined-variable` at that read names this variable too, and replaces this
     // finding.
     return {

@@ -35,46 +35,6 @@ type Kind = VarsFolder['kind'];
 /** The names of the groups and of the hosts of the inventory, under the folder that has their variables files. */
 type Owners = Readonly<Record<Kind, ReadonlySet<string>>>;
 
-const listOwners = oncePerObject(({ inventory }: LintedHosts): Owners => ({
-  group_vars: new Set(['all', ...inventory.listGroups().map(({ name }) => name)]),
-  host_vars: new Set(inventory.listHosts()),
-}));
-
-/** The names that the inventory lacks, and the findings for those that have a twin. Several rules share them. */
-const analyseNames = oncePerRun((files: LintedFiles, hosts: LintedHosts) => {
-  const unmatched = listUnmatched(files, hosts);
-  // `VarsUse` looks for reasons why a variables file may be needed. For an unmatched name, two of its searches are
-  // narrowed. A play that names the group is no reason, since that play may have the mistake: only a tool such as
-  // Vagrant is (`findProvisioner`). And a task that computes names counts only if it can run before such a play.
-  const use: VarsUse = {
-    ...files.use,
-    findExpectation: (name) =>
-      unmatched.has(name) ? files.use.findProvisioner(name) : files.use.findExpectation(name),
-    findCreator: (kind, name) => files.use.findCreator(kind, name, listPlays(unmatched.get(name))),
-  };
-  return { unmatched, use, misspelled: findMisspelled({ ...files, use }, hosts, unmatched) };
-});
-
-/** Whether this rule warns of a name, so that no other needs to. */
-export function isReportedAsSlip(files: LintedFiles, hosts: LintedHosts, name: string): boolean {
-  return analyseNames(files, hosts).misspelled.get(name)?.severity === 'warning';
-}
-
-/** Whether the inventory lacks a group, and no task, unread source or other inventory may provide it. */
-export function isMissingEverywhere(
-  files: LintedFiles,
-  hosts: LintedHosts,
-  group: string,
-): boolean {
-  if (isGroup(hosts, group)) return false;
-  const { byUnreadSource, byOtherProvider } = findSupply(files.use, hosts, group, ['group_vars']);
-  return byUnreadSource === undefined && byOtherProvider === undefined;
-}
-
-function isGroup(hosts: LintedHosts, name: string): boolean {
-  return name === 'ungrouped' || listOwners(hosts).group_vars.has(name);
-}
-
 /**
  * Reports the misspelled names, and the files in `group_vars` and `host_vars` that belong to no group or host. Where
  * both are about one name, one finding makes the other needless (`explainedBy`).
@@ -116,6 +76,46 @@ export function findUnmatchedNames(files: LintedFiles, hosts: LintedHosts): read
   return [...nameFindings, ...fileFindings];
 }
 
+const listOwners = oncePerObject(({ inventory }: LintedHosts): Owners => ({
+  group_vars: new Set(['all', ...inventory.listGroups().map(({ name }) => name)]),
+  host_vars: new Set(inventory.listHosts()),
+}));
+
+/** The names that the inventory lacks, and the findings for those that have a twin. Several rules share them. */
+const analyseNames = oncePerRun((files: LintedFiles, hosts: LintedHosts) => {
+  const unmatched = listUnmatched(files, hosts);
+  // `VarsUse` looks for reasons why a variables file may be needed. Two of its searches are narrowed here.
+  const use: VarsUse = {
+    ...files.use,
+    // A play that names an unmatched group is no reason, since it may have the mistake. A tool such as Vagrant is.
+    findExpectation: (name) =>
+      unmatched.has(name) ? files.use.findProvisioner(name) : files.use.findExpectation(name),
+    // A task that computes names counts only if it can run before the plays that have the name.
+    findCreator: (kind, name) => files.use.findCreator(kind, name, listPlays(unmatched.get(name))),
+  };
+  return { unmatched, use, misspelled: findMisspelled({ ...files, use }, hosts, unmatched) };
+});
+
+/** Whether this rule warns of a name, so that no other needs to. */
+export function isReportedAsSlip(files: LintedFiles, hosts: LintedHosts, name: string): boolean {
+  return analyseNames(files, hosts).misspelled.get(name)?.severity === 'warning';
+}
+
+/** Whether the inventory lacks a group, and no task, unread source or other inventory may provide it. */
+export function isMissingEverywhere(
+  files: LintedFiles,
+  hosts: LintedHosts,
+  group: string,
+): boolean {
+  if (isGroup(hosts, group)) return false;
+  const { byUnreadSource, byOtherProvider } = findSupply(files.use, hosts, group, ['group_vars']);
+  return byUnreadSource === undefined && byOtherProvider === undefined;
+}
+
+function isGroup(hosts: LintedHosts, name: string): boolean {
+  return name === 'ungrouped' || listOwners(hosts).group_vars.has(name);
+}
+
 /** The plays whose `hosts` have a name. Undefined if another place, such as `groups.web`, has the name too. */
 function listPlays(targets: readonly NamedTarget[] | undefined): readonly Play[] | undefined {
   const plays = targets?.flatMap(({ play }) => play ?? []);
@@ -152,14 +152,14 @@ function findMisspelled(
 ): ReadonlyMap<string, Diagnostic> {
   const owners = listOwners(hosts);
   const twins = findTwins(unmatched.keys(), [...owners.group_vars, ...owners.host_vars]);
-  const isInUse = useTester(files, hosts);
+  const isInUse = createInUseTest(files, hosts);
   const findings = new Map<string, Diagnostic>();
   for (const [name, targets] of unmatched) {
     const kinds = listKinds(targets);
     // Ansible and `constructed` replace characters such as `-` in the name of a group.
-    const renamed = [safeName(name), constructedGroup(name)];
+    const respellings = [safeName(name), constructedGroup(name)];
     // A twin in the same pattern (`isBeside`), as in `web:webs`, shows that both names are meant.
-    const candidates = [...renamed, ...(twins.get(name) ?? [])].filter(
+    const candidates = [...respellings, ...(twins.get(name) ?? [])].filter(
       (twin) =>
         twin !== 'all' &&
         kinds.some((kind) => owners[kind].has(twin)) &&
@@ -170,15 +170,17 @@ function findMisspelled(
     // A twin that nothing uses is the strongest sign of a mistake: `hosts: webserver`, if nothing names `webservers`.
     const unusedTwin = candidates.find((twin) => !isInUse(twin));
     if (supply.isCreated) continue;
-    const mayBeMeant = supply.isElsewhere || name.length < minLength;
-    if (mayBeMeant && unusedTwin === undefined) continue;
+    const mayBeIntended = supply.isElsewhere || name.length < minLength;
+    if (mayBeIntended && unusedTwin === undefined) continue;
     const twin = unusedTwin ?? itemAt(candidates, 0);
     // Whatever may provide the name lowers the finding to a hint. Against an unused twin, only an unread source does.
     const possibleSupply =
       supply.byUnreadSource ?? (unusedTwin === undefined ? supply.byOtherProvider : undefined);
     // In a typed inventory, the play may have used the name of a tag, whose group is spelled differently.
-    const isRenamed = hosts.inventory.loaded?.inventory.tags.has(name) === true;
-    const help = isRenamed ? `the tag \`${name}\` becomes the group \`${twin}\`` : didYouMean(twin);
+    const isNameOfTag = hosts.inventory.loaded?.inventory.tags.has(name) === true;
+    const help = isNameOfTag
+      ? `the tag \`${name}\` becomes the group \`${twin}\``
+      : didYouMean(twin);
     findings.set(name, report(targets, help, possibleSupply));
   }
   return findings;
@@ -227,7 +229,10 @@ function findSupply(
  * Returns a function that says whether anything uses a group or host of the inventory. A host is used through its
  * groups, and so is a group with a parent.
  */
-function useTester({ use, folders }: LintedFiles, hosts: LintedHosts): (name: string) => boolean {
+function createInUseTest(
+  { use, folders }: LintedFiles,
+  hosts: LintedHosts,
+): (name: string) => boolean {
   const findTarget = findTargets(use);
   const groups = hosts.inventory.listGroups().filter(({ name }) => name !== 'all');
   const children = new Set(groups.flatMap((group) => group.children));

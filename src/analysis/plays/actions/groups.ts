@@ -14,7 +14,7 @@
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 import { nodeAt } from '../../../formats/yaml/look-up.js';
-import type { Node } from '../../../formats/yaml/node.js';
+import type { Entry, Node } from '../../../formats/yaml/node.js';
 import { itemsAt, stringsIn } from '../../playbooks/fields.js';
 import { fitsPattern, isTemplated, mayBe, toPattern } from '../../jinja/name-pattern.js';
 import { resolveName, type ResolvedName } from '../../playbooks/resolve-name.js';
@@ -41,37 +41,23 @@ import { assign, guessLayer, toLayer } from './set-fact.js';
 export function groupBy(step: TaskStep): void {
   const { sharing, hosts } = step.run.interpreter;
   const isForFirstHost = hasFlag(step, 'run_once');
-  const joinsOf = forEachIteration(step, (variables) => {
-    const parents = resolveArguments(step, variables, ['parents']);
-    const certainParents = parents.filter(({ isCertain }) => isCertain);
-    // The host may get into any group that an uncertain parent can be, so each is a join of its own.
-    const possibleParents = parents.filter(({ isCertain }) => !isCertain);
-    // With `run_once`, only the first host joins, so the join is not certain for any host.
-    const isCertain = possibleParents.length === 0 && !isForFirstHost;
-    return [
-      ...resolveArguments(step, variables, ['key']).map((key) =>
-        toJoin(step, { ...key, isCertain: key.isCertain && isCertain }, certainParents),
-      ),
-      ...possibleParents.map((name) => toJoin(step, name)),
-    ];
-  });
+  const joinsOf = forEachIteration(step, (variables) => listJoins(step, variables, isForFirstHost));
   // The joins of all hosts that get to the task. Hosts that are alike share a list, which the inner set keeps once.
   const listJoinsOfAllHosts = sharing.once(() => [
     ...new Set([...new Set(listArriving(step).map(joinsOf))].flat().map(({ change }) => change)),
   ]);
   const hasParents = nodeAt(step.task.args, 'parents') !== undefined;
-  // A link is a join that gives its group a parent.
-  const listLinks = sharing.once(() =>
+  const listJoinsWithParents = sharing.once(() =>
     listJoinsOfAllHosts().filter(({ parents }) => parents.length > 0),
   );
-  const listInventoryLinks = sharing.once(() =>
-    listLinks().filter(({ group = '' }) => hosts.read().groups.has(group)),
+  const listJoinsOfInventoryGroups = sharing.once(() =>
+    listJoinsWithParents().filter(({ group = '' }) => hosts.read().groups.has(group)),
   );
   // Once any host has run `group_by: {key: web, parents: [linux]}`, the hosts that the inventory has in `web` are in
   // `linux` too, without running the task. `ownDoubt` marks such a join as one that may not happen.
-  const withMembers: Effects<Join> = (host) => [
+  const joinsWithInherited: Effects<Join> = (host) => [
     ...joinsOf(host),
-    ...listInventoryLinks()
+    ...listJoinsOfInventoryGroups()
       .filter(({ group = '' }) =>
         sharing.ask((name) => hosts.listGroups(name).includes(group), host),
       )
@@ -81,8 +67,8 @@ export function groupBy(step: TaskStep): void {
   const guesses = written.map(asGuess);
   appendJoins({
     step,
-    effects: hasParents ? sharing.share(withMembers) : joinsOf,
-    listLinks: hasParents ? listLinks : undefined,
+    effects: hasParents ? sharing.share(joinsWithInherited) : joinsOf,
+    listLinks: hasParents ? listJoinsWithParents : undefined,
     guesses: () => guesses,
     isShared: false,
     written,
@@ -97,35 +83,40 @@ export function groupBy(step: TaskStep): void {
   });
 }
 
+/** The groups that a host joins in one iteration of `group_by`. `isForFirstHost` is true with `run_once`. */
+function listJoins(step: TaskStep, variables: Variables, isForFirstHost: boolean): readonly Join[] {
+  const parents = resolveArguments(step, variables, ['parents']);
+  const certainParents = parents.filter(({ isCertain }) => isCertain);
+  // The host may get into any group that an uncertain parent can be, so each is a join of its own.
+  const possibleParents = parents.filter(({ isCertain }) => !isCertain);
+  // If only the first host joins, the join is not certain for any host.
+  const isCertain = possibleParents.length === 0 && !isForFirstHost;
+  return [
+    ...resolveArguments(step, variables, ['key']).map((key) =>
+      toJoin(step, { ...key, isCertain: key.isCertain && isCertain }, certainParents),
+    ),
+    ...possibleParents.map((name) => toJoin(step, name)),
+  ];
+}
+
 /** What one iteration of `add_host` does for one name. */
 interface Addition {
   readonly name: Argument;
   readonly joins: readonly Join[];
+  /** The variables that the host gets, one map for each. */
   readonly layers: readonly PlayLayer[];
 }
 
 /** Records two writes: one for the groups of the added hosts, and one for their variables. */
 export function addHost(step: TaskStep): void {
-  const { keep, sharing } = step.run.interpreter;
+  const { sharing } = step.run.interpreter;
   const entries = listAssigned(step.task);
   noteComputedArguments(step);
   // The task runs only for the first host that gets to it. `runOnce` therefore gives every host the additions of the
   // whole task, whichever hosts these name.
   const allAdditions = runOnce(
     step,
-    forEachIteration(step, (variables) => {
-      const joins = resolveArguments(step, variables, ['groups', 'group', 'groupname'])
-        .flatMap(splitGroups)
-        .map((name) => toJoin(step, name));
-      const layers = entries.map((entry) =>
-        toLayer(step, 'add_host', assign(step, variables, entry)),
-      );
-      // Equal additions must be one object, so that the hosts which get them share their results.
-      const key = [...joins, ...layers].map(sharing.numberOf).join();
-      return resolveArguments(step, variables, ['name', 'host', 'hostname']).map((name) =>
-        keep(step, `${name.isCertain} ${name.text} ${key}`, () => ({ name, joins, layers })),
-      );
-    }),
+    forEachIteration(step, (variables) => listAdditions(step, variables, entries)),
   );
   // Builds the effects of a write. `list` picks the joins or the layers from each addition that may name the host.
   const toEffects = <Change>(list: (addition: Addition) => readonly Change[]): Effects<Change> =>
@@ -162,6 +153,24 @@ export function addHost(step: TaskStep): void {
   step.run.state.added.append(
     countWrite({ step, isShared: true, effects: toEffects(({ layers }) => layers), guesses }),
     entries.map(({ key }) => key),
+  );
+}
+
+/** The hosts that one iteration of `add_host` adds. `entries` are the arguments that become their variables. */
+function listAdditions(
+  step: TaskStep,
+  variables: Variables,
+  entries: readonly Entry[],
+): readonly Addition[] {
+  const { keep, sharing } = step.run.interpreter;
+  const joins = resolveArguments(step, variables, ['groups', 'group', 'groupname'])
+    .flatMap(splitGroups)
+    .map((name) => toJoin(step, name));
+  const layers = entries.map((entry) => toLayer(step, 'add_host', assign(step, variables, entry)));
+  // Equal additions must be one object, so that the hosts which get them share their results.
+  const key = [...joins, ...layers].map(sharing.numberOf).join();
+  return resolveArguments(step, variables, ['name', 'host', 'hostname']).map((name) =>
+    keep(step, `${name.isCertain} ${name.text} ${key}`, () => ({ name, joins, layers })),
   );
 }
 

@@ -35,6 +35,9 @@ import { splitBy } from '../../model/lists.js';
 
 type Items = Both<readonly PlacedCall[]>;
 
+/** Maps each paired call to its counterpart, in both directions. */
+type Partners = Map<PlacedCall, PlacedCall>;
+
 /** Corrects `pairs`, which match the right old and new tasks, but may match the wrong items of their loops. */
 export function pairItems(
   comparer: CallComparer,
@@ -49,12 +52,8 @@ export function pairItems(
       comparer.digestOf(old.call) !== comparer.digestOf(current.call),
   );
   if (editedPairs.length === 0) return pairs;
-  // Maps each paired call to its counterpart, in both directions.
-  const partners = new Map<PlacedCall, PlacedCall>();
-  const join = (pair: Both<PlacedCall>): void => {
-    partners.set(pair.old, pair.new).set(pair.new, pair.old);
-  };
-  paired.forEach(join);
+  const partners: Partners = new Map();
+  addPairs(partners, paired);
   const byTask = mapBoth(calls, (list) => groupedBy(list, taskOf));
   const fellows = new Map<PlacedCall, Call>();
   for (const pairsOfTask of splitBy(editedPairs, (pair) => taskOf(pair.new))) {
@@ -65,19 +64,9 @@ export function pairItems(
       firstPair,
       (placed, key) => byTask[key].get(taskOf(placed)) ?? [],
     );
-    // The pairs of this task that differ are dissolved. Its unpaired items are then paired anew: by the subject, such
-    // as `dest`; by the item; and by the other arguments.
+    // The pairs of this task that differ are dissolved.
     for (const placed of pairsOfTask.flatMap(listPresent)) partners.delete(placed);
-    const listUnpaired = (): Items =>
-      mapBoth(allItems, (items) => items.filter((placed) => !partners.has(placed)));
-    for (const nameOf of [subjectOf, ({ item }: Call) => item])
-      pairByName(comparer.digests, listUnpaired(), nameOf).forEach(join);
-    // Two turns are needed if one item has the same arguments on both sides, and differs only in what a run decides.
-    // That item makes every argument count as kept, so the first turn pairs only it. Among the rest, as in the example
-    // above, only the owner is kept, and the second turn pairs them by that.
-    for (let turn = 0; turn < 2; turn++)
-      pairByArguments(comparer.digests, listUnpaired(), allItems).forEach(join);
-    const unpaired = listUnpaired();
+    const unpaired = pairAnew(comparer, allItems, partners);
     for (const key of sideKeys) {
       const itemsOfOtherSide = allItems[otherOf(key)];
       // The best fellow is an item that only a run knows, since it may be the same item. Otherwise any will do.
@@ -97,6 +86,27 @@ export function pairItems(
       partners.has(old) ? [] : { old, new: undefined, fellow: fellows.get(old) },
     ),
   ];
+}
+
+/**
+ * Pairs the items of one task that have no partner: by the subject, such as `dest`, then by the item, and then by the
+ * other arguments. Adds the pairs to `partners`, and returns the items that are left.
+ */
+function pairAnew({ digests }: CallComparer, allItems: Items, partners: Partners): Items {
+  const listUnpaired = (): Items =>
+    mapBoth(allItems, (items) => items.filter((placed) => !partners.has(placed)));
+  for (const nameOf of [subjectOf, ({ item }: Call) => item])
+    addPairs(partners, pairByName(digests, listUnpaired(), nameOf));
+  // Two turns are needed if one item has the same arguments on both sides, and differs only in what a run decides.
+  // That item makes every argument look unedited, so the first turn pairs only it. Among the rest, as in the example
+  // above, only the owner stays the same, and the second turn pairs them by that.
+  for (let turn = 0; turn < 2; turn++)
+    addPairs(partners, pairByArguments(digests, listUnpaired(), allItems));
+  return listUnpaired();
+}
+
+function addPairs(partners: Partners, pairs: readonly Both<PlacedCall>[]): void {
+  for (const pair of pairs) partners.set(pair.old, pair.new).set(pair.new, pair.old);
 }
 
 /**

@@ -16,7 +16,7 @@ import { isTemplated } from '../../../analysis/jinja/name-pattern.js';
 import { keyOfValue } from '../../../analysis/playbooks/nodes.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
 import { longestIncreasingSubsequence } from '../../../base/data/increasing.js';
-import { memo, oncePerObject } from '../../../base/data/memo.js';
+import { oncePerKey, oncePerObject } from '../../../base/data/memo.js';
 import { entriesOf } from '../../../formats/yaml/look-up.js';
 import type { Play } from '../../../analysis/playbooks/model.js';
 import { entryOf, listNotified, type Stop } from '../../../analysis/catalog/stops.js';
@@ -156,7 +156,6 @@ function createResolver(stops: Both<readonly Stop[]>): Alignment['resolve'] {
   ]);
   const newHandlerOf = new Map(pairs.map(({ old, new: current }) => [old, current]));
   const byRun = groupedBy(concatBoth(handlers), ({ run }) => run);
-  const cacheOfRun = oncePerObject((_run: PlayRun) => new Map<string, readonly string[]>());
   /**
    * The new names of the handlers that a name notifies. The name itself is added if no handler has it, or if one of
    * these handlers has a template as its name.
@@ -169,12 +168,11 @@ function createResolver(stops: Both<readonly Stop[]>): Alignment['resolve'] {
       ? [...names, keyWithoutHandler(name)]
       : names;
   };
+  const notifiedNamesIn = oncePerObject((run: PlayRun) =>
+    oncePerKey((name) => listNotifiedNames(run, name)),
+  );
   return ({ run }, names) =>
-    names.length === 0
-      ? ''
-      : unite(names, (name) => memo(cacheOfRun(run), name, () => listNotifiedNames(run, name)))
-          .sort()
-          .join('\n');
+    names.length === 0 ? '' : unite(names, notifiedNamesIn(run)).sort().join('\n');
 }
 
 /** What `resolve` gives for a name that no handler has. */
