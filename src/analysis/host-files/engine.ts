@@ -3,7 +3,7 @@
  * text `{{ port }} on {{ ansible_fqdn }}` gives `80 on ⟦ansible_fqdn⟧`. The engine also records the *inputs* of each
  * expression, which are the values, files and unset names that it has read.
  *
- * `createEngine` wires four parts together:
+ * An engine has four components:
  * - the evaluator (`../templates/`) gives the values of variables;
  * - the file interpreter (`formats/jinja/`) runs the Jinja of a file, and leaves the holes;
  * - the watcher (`watcher.ts`) keeps track of the expression that is being evaluated, and collects notes on its result;
@@ -11,10 +11,11 @@
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import { nowhere } from '../../base/source/source.js';
-import type { Expression, Raw, Unknown } from '../../formats/jinja/expressions.js';
+import type { Expression, Raw } from '../../formats/jinja/expressions.js';
 import {
   createFileInterpreter,
   type FileFailure,
+  type FileHost,
   type Captured,
   type LoopItem,
   type Surroundings,
@@ -27,7 +28,7 @@ import type { Controller } from '../templates/controller.js';
 import type { Converter } from '../templates/convert-value.js';
 import { createEvaluator, type Evaluator } from '../templates/evaluator.js';
 import { finderOf } from '../templates/finder.js';
-import { innermost } from '../templates/frames.js';
+import { type Frame, innermost } from '../templates/frames.js';
 import { parsedOf, type ParsedTemplate, findSoleOutput } from '../templates/parse-template.js';
 import type { SecretOptions } from '../templates/read-secret.js';
 import type { TemplateScope } from '../templates/scopes.js';
@@ -93,54 +94,60 @@ interface EngineOptions extends SecretOptions {
   readonly isCompared?: boolean | undefined;
 }
 
-/** The cache of parsed templates. Its key, `texts`, is shared by both sides of a comparison and by all edits. */
+/**
+ * The cache of parsed template files, as `parsedOf` is that of the templates in variables. The key of both, `texts`, is
+ * shared by both sides of a comparison and by all edits.
+ */
 const parsedFilesOf = oncePerObject((_texts: object): ParsedFiles => new Map());
 
 /** All evaluations of one engine share the limits on work. */
 export function createEngine(plays: Interpreter, options: EngineOptions): Engine {
-  const { project, hosts } = plays;
   const { controller } = options;
-  const isOldCore = controller.oldCore !== undefined;
-  const { texts } = project.files.all;
-  const effort = effortOf(project);
-  // The evaluator is built from the watcher and the recorder, which in turn need its `stack` and `parts`. So they get
-  // functions that read these later, once the evaluator exists.
-  const watcher = createWatcher(() => stack, controller, effort);
-  const recorder = createRecorder(() => evaluator.parts, effort);
+  const { texts } = plays.project.files.all;
+  const effort = effortOf(plays.project);
 
-  // An undefined name is *excused* if it becomes a hole instead of an error.
-  const excuse = (name: string): Unknown | undefined =>
-    recorder.excuseByUnread(name) ?? watcher.excuseLeniently(name);
-  // `readsDiffering` is true once an expression has read something that a core before 2.19 may evaluate differently.
-  const core = { isOld: isOldCore, readsDiffering: () => innermost(stack).readsDiffering };
+  // The evaluator is built last, from the other three components. Yet these need its `parts`, such as its stack of the
+  // expressions that are being evaluated. So they get two getters, which they call only once the engine is in use.
+  const getParts = (): Evaluator['parts'] => evaluator.parts;
+  const getStack = (): Frame[] => getParts().stack;
+  const watcher = createWatcher(getStack, controller, effort);
+  const recorder = createRecorder(getParts, effort);
   const interpreter = createFileInterpreter(
-    { ...watcher, ...recorder, excuse, core, findFactName, injectsFacts: controller.injectsFacts },
+    toCallbacks(watcher, recorder, controller, getStack),
     parsedFilesOf(texts),
   );
-  // The scopes of `scopes.ts` supply all variables, so the inventory of the evaluator has none.
-  const evaluator: Evaluator = createEvaluator(
-    { files: [], read: hosts.read, controller, variablesOf: () => ({ get: () => undefined }) },
+  const evaluator = createEvaluator(
+    // The scopes of `scopes.ts` supply all variables, so the inventory of the evaluator has none.
+    {
+      files: [],
+      read: plays.hosts.read,
+      controller,
+      variablesOf: () => ({ get: () => undefined }),
+    },
     {
       ...options,
       interpreter,
       parsed: parsedOf(texts),
+      // Only results matter here. This flag skips the check whether a core before 2.19 fails on an unread part of a
+      // variable.
       isForNames: true,
       noteRead: recorder.noteRead,
     },
   );
-  const { convert, lookUp, finish, stack, parse } = evaluator.parts;
-  /** What the renderer needs to look up the variables and files of a scope. */
+
+  const { convert, lookUp, finish, stack, parse } = getParts();
+  /** Lets the file interpreter look up the variables of a scope, and find files as the task of that scope would. */
   const surroundingsOf = (scope: TemplateScope, given?: Raw): Surroundings => ({
     lookUp: (name) => (name === givenName ? given : lookUp(scope, name)),
     finder: finderOf(stack, scope),
   });
   return {
-    ...evaluator,
-    ...watcher,
-    ...recorder,
+    ...evaluator, // `openScope`, `scopeInHostvars`, `isWritten`
+    ...watcher, // `observe`, `leniently`
+    ...recorder, // `inputs`, `note`, `noteUnset`, `findOwner`
     effort,
     controller,
-    isOldCore,
+    isOldCore: !!controller.oldCore,
     convert,
     isCompared: options.isCompared === true,
     createTwin: () => createEngine(plays, options),
@@ -161,6 +168,30 @@ export function createEngine(plays: Interpreter, options: EngineOptions): Engine
       });
       return result;
     },
+  };
+}
+
+/** What the file interpreter reports its reads to, and what it asks about the installed Ansible. */
+function toCallbacks(
+  watcher: Watcher,
+  recorder: Recorder,
+  controller: Controller,
+  getStack: () => Frame[],
+): FileHost {
+  return {
+    ...watcher, // `watch`, `shareLoop`
+    ...recorder, // `inputs`, `findLastTemplate`
+    // An undefined name becomes a hole instead of an error if an unread file may set it, or inside `leniently`.
+    excuse: (name) => recorder.excuseByUnread(name) ?? watcher.excuseLeniently(name),
+    core: {
+      isOld: !!controller.oldCore,
+      // True once the current expression has read something that a core before 2.19 may evaluate differently.
+      readsDiffering: () => innermost(getStack()).readsDiffering,
+    },
+    // `findFactName` maps the key `fqdn` of `ansible_facts` to the variable `ansible_fqdn`. Such variables exist only
+    // with `injectsFacts`.
+    findFactName,
+    injectsFacts: controller.injectsFacts,
   };
 }
 

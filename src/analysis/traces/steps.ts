@@ -37,8 +37,12 @@ export function getsTo(step: Step, host: string): Verdict {
   return toVerdict(findEntryDoubts(step, host));
 }
 
-/** Whether the host is made up, only to show the variables of a group or host that no play names. */
+/**
+ * Whether the host is a *guest*. If the real hosts are not known, `world.standIns` has made-up ones. A guest is one of
+ * these that only shows the variables of a group or host which no play names.
+ */
 export function isGuest({ run }: Step, host: string): boolean {
+  // Only a guest has `visits`, the list of the plays that it joins although they do not name it.
   return run.interpreter.hosts.world?.standIns.get(host)?.visits !== undefined;
 }
 
@@ -109,55 +113,73 @@ export function listInRole(role: Step, host: string): readonly Step[] {
 }
 
 /**
- * A made-up step that stands for all tasks of a play outside its roles. It certainly sees the variables that are set
- * before the first of these tasks that does something on the host, and may see those that are set later. If there is no
- * such task outside roles, the first one in a role counts.
+ * A made-up step that stands for all tasks of a play outside its roles, to ask which variables these see:
+ *
+ *     - set_fact: {a: 1}            # `a` is certain, since it is set before the first task that acts on the host
+ *     - ping: {}
+ *     - set_fact: {b: 2}            # `b` is only possible
+ *     - {ping: {}, vars: {c: 3}}    # `c` is only possible, since the other `ping` lacks it
  */
 export function startOf(run: PlayRun, host: string): Step {
-  const { steps, interpreter } = run;
-  const outside = listWorkOutside(run, host);
-  const mayStartWork = (step: Step): boolean =>
-    !step.isHandler && (isWork(step) || isUnparsedFileWithWork(step)) && mayReach(step, host);
-  const first =
-    outside.find(({ isHandler }) => !isHandler) ?? steps.find(mayStartWork) ?? endOf(run);
-  // The step depends on the host only through `outside` and `first`, so these two identify it in the cache.
-  return interpreter.keep(outside, first, (): Step => {
-    const start = itemAt(steps, 0);
-    const vars = combineTaskVars(outside.map(listTaskVars));
+  const tasks = listWorkOutside(run, host);
+  const firstWork = findFirstWork(run, host, tasks);
+  // The step depends on the host only through `tasks` and `firstWork`, so these two identify it in the cache.
+  return run.interpreter.keep(tasks, firstWork, (): Step => {
+    const playStart = itemAt(run.steps, 0);
+    const vars = combineTaskVars(tasks.map(listTaskVars));
+    // `params` are the parameters of the includes around a task, and the variables of loops.
     const params = combineTaskVars(
-      outside.map((step) => [...step.scope.params, ...listOwnItems(step)]),
+      tasks.map((step) => [...step.scope.params, ...listOwnItems(step)]),
     );
-    // A step certainly sees what is set before its `time`, and may see what is set up to its `until`. The new step
-    // keeps the `until` of `start`, which is the end of the play.
-    return { ...start, time: first.time, scope: { ...start.scope, vars, params } };
+    // The start of a play may see all that is set in the play, and a step certainly sees what is set before its `time`,
+    // its position in the run. So moving the start down to the first `ping` makes `a` certain, and leaves `b` possible.
+    return { ...playStart, time: firstWork.time, scope: { ...playStart.scope, vars, params } };
   });
 }
 
 /**
- * Whether a step stands for a file whose parsing is `postponed`, and that has a task which does something on a host. If
- * its text has a line such as `- ansible.builtin.copy:`, the file need not be parsed.
+ * The first task outside roles that does something on the host. Without one, it is the first such task in a role, or
+ * else the end of the play. Handlers do not count.
  */
+function findFirstWork(run: PlayRun, host: string, workOutside: readonly Step[]): Step {
+  const mayStartWork = (step: Step): boolean =>
+    !step.isHandler && (isWork(step) || isUnparsedFileWithWork(step)) && mayReach(step, host);
+  return (
+    workOutside.find(({ isHandler }) => !isHandler) ?? run.steps.find(mayStartWork) ?? endOf(run)
+  );
+}
+
+/**
+ * Matches a task's key that is the full name of a module, as in `- ansible.builtin.copy:`, also on a later line of the
+ * task. It does not match includes and imports, such as `- ansible.builtin.include_tasks:`.
+ */
+const moduleCallLine = /^[- ] [\w.]+\.(?!import_|include)\w+:/m;
+
+/** Whether a step stands for a file whose parsing is `postponed`, and that has a task which acts on a host. */
 function isUnparsedFileWithWork({ postponed, run }: Step): boolean {
-  const namesModule = (text: string): boolean =>
-    /^[- ] [\w.]+\.(?!import_|include)\w+:/m.test(text);
-  const { files } = run.project;
+  // `listSteps` parses the file, which a look at its text often makes needless.
   return (
     postponed !== undefined &&
-    (postponed.paths.some((path) => files.readIf(path, namesModule)) ||
+    (postponed.paths.some((path) =>
+      run.project.files.readIf(path, (text) => moduleCallLine.test(text)),
+    ) ||
       postponed.listSteps().some(isWork))
   );
 }
 
 /**
- * Joins the variables of several tasks. Those that only some of the tasks have count as possible. Items of loops that
- * differ between hosts are left out.
+ * A map of variables with a `condition` is only possible, and answers quote the condition after its origin. This one
+ * says that the map applies only to the tasks at which it is written.
  */
-function combineTaskVars(lists: readonly Scope['params'][]): readonly VarsSource[] {
-  // An item that differs between hosts has no `from`.
-  const sources = lists.flat().filter((source) => 'from' in source);
+const onlyAtItsTasks = 'only there';
+
+/** Joins the maps of variables of several tasks. A map that only some of the tasks have counts as possible. */
+function combineTaskVars(sourcesByTask: readonly Scope['params'][]): readonly VarsSource[] {
+  // `from` is the map or file. The item of a loop has none if it differs between hosts, and is then left out.
+  const sources = sourcesByTask.flat().filter((source) => 'from' in source);
   return Array.from(groupedBy(sources, ({ from }) => from).values(), (uses) => {
     const source = itemAt(uses, -1);
-    return uses.length >= lists.length ? source : { ...source, condition: 'only there' };
+    return uses.length >= sourcesByTask.length ? source : { ...source, condition: onlyAtItsTasks };
   });
 }
 

@@ -1,9 +1,12 @@
 /**
- * Finds the values in the variables of plays and roles that may be the plain text of a secret, so that the review hides
- * them. If `token: abc` leaves `defaults/main.yml` while a vault is edited, `abc` may have moved into that vault.
+ * Finds the plain values that may be secrets, because the same change encrypts something. The result lists their texts,
+ * each with the side, old or new, on which the review must hide it:
  *
- * A side is *exposed* if it lacks encrypted text that the other side has, like the old side in this example. Any value
- * that only the exposed side has is then suspected. `hide-plain-text.ts` applies the same rule to the inventory.
+ *     change:  `token: s3cret` leaves a role's `defaults/main.yml`, and the role's vault is edited
+ *     result:  [{ text: 's3cret', side: 'old', isSuspected: true }]
+ *
+ * Here the old side is *exposed*: the other side has encrypted text that it lacks, so it may have that secret in plain
+ * text. A change that decrypts a value exposes the new side.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { groupedBy } from '../../base/data/grouped-by.js';
@@ -23,10 +26,11 @@ interface EditedFile extends Pick<FileUse, 'kind'> {
 }
 
 /**
- * A scalar of an edited file, or a whole file that cannot be decrypted. `identity` is its text. `path` has its keys,
- * each after a line break, and is empty for a whole file.
+ * A scalar of an edited file, or a whole file that cannot be decrypted. `db: {user: bob}` has one leaf, with the `path`
+ * `\ndb\nuser` and the `identity` `bob`. A whole file has an empty path.
  */
 interface Leaf extends PlacedSecret {
+  /** `variable` is the plain value of a variable, and `other` is any other scalar, such as the name of a task. */
   readonly kind: 'encrypted' | 'variable' | 'other';
 }
 
@@ -36,44 +40,43 @@ export function findSuspectedValues(
   files: readonly EditedFile[],
   exposedByInventory: readonly SideKey[],
 ): readonly ReplacedText[] {
-  // Reads either the edited `group_vars` and `host_vars` of the inventory, or else all other edited files.
+  // Reads either the edited `group_vars` and `host_vars` of the inventory, or else the edited files of plays and roles.
   const readFiles = (isOfInventory: boolean): Both<readonly Leaf[]> =>
     mapBoth(sides, (side, key) =>
       files
         .filter(({ paths }) => side.inventory.varsFiles.has(paths[key]) === isOfInventory)
         .flatMap(({ kind, paths }) => readLeaves(side, paths[key], kind)),
     );
-  // `playLeaves` come from the edited files of plays and roles. `readAllLeaves` adds those of the inventory's files.
   const playLeaves = readFiles(false);
   const readAllLeaves = once(() =>
-    mapBoth(readFiles(true), (leaves, key) => [...leaves, ...playLeaves[key]]),
+    mapBoth(readFiles(true), (inventoryLeaves, key) => [...inventoryLeaves, ...playLeaves[key]]),
   );
-  const listSuspects = (side: SideKey): readonly Leaf[] => {
-    // The files of plays and roles expose the side, so the values of its inventory are suspected too. The second test
-    // rules out a secret that has only moved between a role and the inventory.
-    if (lacksEncrypted(playLeaves, side) && lacksEncrypted(readAllLeaves(), side))
+  /** Selects the leaves of `side` that may be the plain text of a secret of the `other` side. */
+  const selectSuspects = (side: SideKey, other: SideKey): readonly Leaf[] => {
+    // A secret may have gone into a play or role, from any edited file. The second test rules out a secret that was
+    // encrypted already, and has only moved there from the inventory.
+    if (isExposedBy(playLeaves, side) && isExposedBy(readAllLeaves(), side))
       return readAllLeaves()[side];
-    // The inventory exposes the side. `hide-plain-text.ts` takes care of the inventory's own values.
+    // A secret may have gone into the inventory. Only the leaves of plays and roles are needed here, since
+    // `hide-plain-text.ts` then hides the inventory's own values.
     if (exposedByInventory.includes(side)) return playLeaves[side];
-    // The side is not exposed, so only the values that a reference to a secret replaces are suspected.
-    return keepReplacedByReference(
-      playLeaves[side],
-      playLeaves[otherOf(side)],
-      sides[otherOf(side)],
-    );
+    // Nothing has been encrypted, but `token: s3cret` may have become `token: "{{ vault_token }}"`.
+    return keepReplacedByReference(playLeaves[side], playLeaves[other], sides[other]);
   };
   return sideKeys.flatMap((side) => {
-    const suspects = listSuspects(side);
+    const other = otherOf(side);
+    const suspects = selectSuspects(side, other);
     if (suspects.length === 0) return [];
-    return suspectTexts(listUnsharedValues(suspects, readAllLeaves()[otherOf(side)]), side);
+    // `suspectTexts` drops harmless texts such as `true` or `720h`, and makes the items of the result from the rest.
+    return suspectTexts(listUnsharedValues(suspects, readAllLeaves()[other]), side);
   });
 }
 
 /**
- * Whether a side lacks an encrypted value of the other one. An edited vault counts against the old side, since it
- * may have gained a secret.
+ * Whether these leaves expose `side`, which they do if it lacks an encrypted value of the other side. An edited vault
+ * exposes the old side too, since the vault may have gained a secret.
  */
-function lacksEncrypted(leaves: Both<readonly Leaf[]>, side: SideKey): boolean {
+function isExposedBy(leaves: Both<readonly Leaf[]>, side: SideKey): boolean {
   const encrypted = mapBoth(leaves, (all) => all.filter(({ kind }) => kind === 'encrypted'));
   const vaults = mapBoth(encrypted, (all) => all.filter(({ path }) => path === ''));
   // `hasOwn` is true if a secret of its first list has no counterpart, by path or by text, in the second.
@@ -92,24 +95,21 @@ function listUnsharedValues(
 ): readonly string[] {
   const sharedTexts = new Set(otherSide.map(({ identity }) => identity));
   const byPath = groupedBy(otherSide, ({ path }) => path);
-  const isPlainEdit = ({ path }: Leaf): boolean =>
-    byPath
-      .get(path)
-      ?.every(({ kind, identity }) => kind === 'variable' && !holdsTemplate(identity)) === true;
+  const isLiteral = ({ kind, identity }: Leaf): boolean =>
+    kind === 'variable' && !holdsTemplate(identity);
+  const isPlainEdit = ({ path }: Leaf): boolean => byPath.get(path)?.every(isLiteral) === true;
   return leaves
-    .filter(
-      (leaf) => leaf.kind === 'variable' && !sharedTexts.has(leaf.identity) && !isPlainEdit(leaf),
-    )
-    .map(({ identity }) => identity)
-    .filter((text) => !holdsTemplate(text));
+    .filter((leaf) => isLiteral(leaf) && !sharedTexts.has(leaf.identity) && !isPlainEdit(leaf))
+    .map(({ identity }) => identity);
 }
 
 function readLeaves(side: PlaySide, path: string, use: FileUse['kind']): readonly Leaf[] {
-  if (path === '' || !(use === 'variables' || use === 'tasks' || use === 'playbook')) return [];
+  // The path is empty if the side lacks the file. Only playbooks and files of tasks or variables define variables.
+  if (path === '' || use === 'settings' || use === 'content') return [];
   const source = side.files.read(path);
   if (!source.ok) return [];
   const root = parseOn(side, path);
-  if (root !== undefined) return listLeaves(root, '', use === 'variables');
+  if (root) return listLeaves(root, '', use === 'variables');
   const { text } = source.value;
   return isVaultText(text) ? [{ kind: 'encrypted', path: '', identity: text }] : [];
 }
