@@ -46,7 +46,7 @@ export function editsFor(
     if (root?.kind !== 'map') return undefined;
     const ranges = rangesIn(source, root, fileRemovals);
     if (ranges === undefined) return undefined;
-    for (const range of merged(ranges)) edits.push({ source, ...range });
+    for (const range of mergeRanges(ranges)) edits.push({ source, ...range });
   }
   return edits;
 }
@@ -145,7 +145,7 @@ function rangesOfMap(
   }
   const ranges = blockRanges(text, shape.entries, positions);
   if (!isEmptied) return ranges;
-  return owner && ranges && emptied(text, map, owner, ranges);
+  return owner && ranges && withEmptyBraces(text, map, owner, ranges);
 }
 
 /** The entries of a map in source order, without those from merge keys. */
@@ -168,7 +168,7 @@ const shapeOf = oncePerObject((map: MapNode): MapShape => {
 });
 
 /** Inserts `{}` after a key whose entries are all removed, so that its value stays a map. */
-function emptied(
+function withEmptyBraces(
   text: string,
   map: MapNode,
   owner: Entry,
@@ -210,7 +210,7 @@ function blockRanges(
     if (range === undefined) return undefined;
     removedFrom = range.isFollowed ? undefined : position;
     const lowerRange = ranges.at(-1);
-    // True if the range starts the map, so that the blank lines below it go too.
+    // If no key or comment of the map stands above the range, the blank lines below it go too.
     const isFirst = position === 0 && ![...linesBefore(text, range.start, 1)].some(isCommentLine);
     // Ranges that touch are joined, so that the blank lines around them are judged once.
     if (lowerRange?.start === range.end)
@@ -251,11 +251,12 @@ function flowRanges(
 /** Returns the offset at which an entry's source text ends. */
 function endOf(entry: Entry): number {
   const { value, source, end } = entry;
+  // The value of an alias lies at its anchor, and an empty value has no text. The entry then ends with its head.
   const hasInlineValue = value.source === source && value.start >= end && value.end > value.start;
   return hasInlineValue ? value.end : endOfHead(entry);
 }
 
-/** Returns the offset after a key's colon and any tag, anchor or alias on the same line. */
+/** Returns the end of an entry's *head*: its key, its colon, and any tag, anchor or alias on the same line. */
 function endOfHead({ source, end }: Entry): number {
   let headEnd = end;
   for (const token of tokensIn({ source, start: end, end: source.text.length })) {
@@ -267,7 +268,7 @@ function endOfHead({ source, end }: Entry): number {
 }
 
 /** Sorts ranges and merges those that touch or overlap. An insertion at the end of a range stays separate. */
-function merged(ranges: readonly RangeEdit[]): RangeEdit[] {
+function mergeRanges(ranges: readonly RangeEdit[]): RangeEdit[] {
   const sorted = ranges.toSorted((a, b) => a.start - b.start || a.end - b.end);
   const mergedRanges: RangeEdit[] = [];
   for (const range of sorted) {

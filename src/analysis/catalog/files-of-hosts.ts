@@ -22,7 +22,7 @@ import {
   type CatalogQuestion,
   type Catalog,
 } from './catalog.js';
-import type { Call, Entry } from './model.js';
+import { isCall, type Call, type Entry } from './model.js';
 import { basename, posix } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
@@ -90,7 +90,7 @@ export function listHostFiles(
    * Adds the writes of some calls that the host `runner` makes. Files with an empty `playbook` belong to no single one.
    */
   const addEntries = (playbook: string, runner: string, entries: readonly Entry[]): void => {
-    for (const write of entries.flatMap((entry) => (entry.kind === 'call' ? entry.files : []))) {
+    for (const write of entries.flatMap((entry) => (isCall(entry) ? entry.files : []))) {
       const host = findReceiver(hosts, runner, write);
       if (onlyHost !== undefined && host !== onlyHost) continue;
       const { path } = write;
@@ -100,32 +100,43 @@ export function listHostFiles(
     }
   };
   // With `within`, the caller chooses the playbooks. Otherwise, a play counts if it may write on the wanted host.
-  const mayWrite = (planned: PlannedPlay): boolean =>
+  const mayWriteOnHost = (planned: PlannedPlay): boolean =>
     within?.hasPlaybook(planned.playbook) ??
     (onlyHost === undefined ||
       appliesTo(planned, onlyHost) !== 'no' ||
       mayDelegate(plays.project, planned, onlyHost));
-  /** Evaluates a task in full only if its destination may be one of the paths. */
-  const listIfWanted = (step: Step, host: string, paths: readonly string[]): readonly Entry[] =>
-    openCatalog(plays, onlyDestinations)
-      .callsOf(step)(host)
-      .some((entry) => entry.kind === 'call' && leadsToAny(entry, paths))
-      ? catalog.callsOf(step)(host)
-      : [];
-  for (const planned of catalog.planned.filter(mayWrite))
+  for (const planned of catalog.planned.filter(mayWriteOnHost))
     for (const step of listWriters(planned, question))
-      for (const host of listRunners(step, onlyHost, within?.hosts)) {
-        // Without `within`, every writer is evaluated. With it, the caller has the calls or decides how to get them.
-        const entries =
-          within?.calls.get(step)?.get(host) ??
-          within?.listOthers(step, host, () => listIfWanted(step, host, within.paths)) ??
-          catalog.callsOf(step)(host);
+      for (const host of listRunners(step, onlyHost, within?.hosts))
         // Playbooks that the user has named run one after another, and so write the same files.
-        addEntries(plays.project.isNamed ? '' : planned.playbook, host, entries);
-      }
+        addEntries(
+          plays.project.isNamed ? '' : planned.playbook,
+          host,
+          listEntries(catalog, step, host, within),
+        );
   for (const [host, entries] of listServiceCalls(openCatalog(ofServices, question), question))
     addEntries('', host, entries);
   return [...files.values()];
+}
+
+/**
+ * The entries of a task on a host. A caller that passes `within` may have them already. If it has not, it decides
+ * whether the task is evaluated, and then the content is rendered only if the destination may be a needed path.
+ */
+function listEntries(
+  { plays, callsOf }: Catalog,
+  step: TaskStep,
+  host: string,
+  within: Within | undefined,
+): readonly Entry[] {
+  if (!within) return callsOf(step)(host);
+  const evaluateIfNeeded = (): readonly Entry[] =>
+    openCatalog(plays, onlyDestinations)
+      .callsOf(step)(host)
+      .some((entry) => isCall(entry) && leadsToAny(entry, within.paths))
+      ? callsOf(step)(host)
+      : [];
+  return within.calls.get(step)?.get(host) ?? within.listOthers(step, host, evaluateIfNeeded);
 }
 
 /** The `template` and `copy` tasks of a play that are among the chosen `tasks`, or that the caller has evaluated. */
@@ -247,7 +258,7 @@ const asBeside = oncePerObject((write: FileWrite): FileWrite => {
 
 /** Whether a play may write a file on a host that it does not run on. */
 function mayDelegate(project: Project, { play }: PlannedPlay, host: string): boolean {
-  // For any host but the controller, `delegate_to: localhost` does not count.
+  // For any host but the controller, the pattern passes over `delegate_to: localhost` and `127.0.0.1`.
   const delegation = controllerNames.has(host)
     ? /delegate_to|local_action/
     : /delegate_to: *(?![ "']*(?:localhost|127\.0\.0\.1))/;

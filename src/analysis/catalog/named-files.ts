@@ -59,24 +59,31 @@ export function listNamedInputs(
       if (file !== path && module !== 'assemble')
         namesInFolders.push(decisive('', relativePath(path, file)));
     }
-  const contents = [...files].map((path): Inputs => {
-    // `content.unknown` is set if the text of the file is not available.
-    const content = sources.read(path);
-    const ofBytes = [
-      content.inputs,
-      content.unknown ? [] : [decisive(relativePath(access.root, path), content.text)],
-    ];
-    if (!mayRender(module)) return ofBytes;
-    const isPlainText = content.unknown === undefined && !isTemplated(content.text);
-    if (isPlainText) return ofBytes;
-    // The result has `segments`, the pieces of the output, unless the template fails.
-    const rendered = renderTemplateAt(job, scope, path);
-    return [
-      ...ofBytes,
-      'segments' in rendered ? inputsOf(rendered.segments) : [rendered.inputs, anything],
-    ];
-  });
+  const contents = [...files].map((path) => listContentInputs(job, scope, module, path));
   return [...contents, ...namesInFolders, ...(isOwnAction(step, module) ? [anything] : [])];
+}
+
+/** The inputs for the bytes of one file, and for what the file reads if the module may render it as a template. */
+function listContentInputs(
+  job: TaskJob,
+  scope: TemplateScope,
+  module: string,
+  path: string,
+): Inputs {
+  // `content.unknown` is set if the text of the file is not available.
+  const content = job.sources.read(path);
+  const ofBytes = [
+    content.inputs,
+    content.unknown ? [] : [decisive(relativePath(job.access.root, path), content.text)],
+  ];
+  const mayBeTemplate = mayRender(module) && (content.unknown ?? isTemplated(content.text));
+  if (!mayBeTemplate) return ofBytes;
+  // The result has `segments`, the pieces of the output, unless the template fails.
+  const rendered = renderTemplateAt(job, scope, path);
+  return [
+    ...ofBytes,
+    'segments' in rendered ? inputsOf(rendered.segments) : [rendered.inputs, anything],
+  ];
 }
 
 /**
@@ -87,7 +94,7 @@ function asksOnlyForExistence(step: Step): boolean {
   const { project } = step.run;
   const namesField = (text: string): boolean => /\b(?:checksum|size|mtime)\b/.test(text);
   const readers = listRegistered(step.node).flatMap(({ name }) =>
-    // The files that contain the name. `passesNone` adds no others.
+    // `list` gives the files that contain the name, and those that pass a test, here one that no file passes.
     indexNames(project).list(name, passesNone),
   );
   return (
@@ -127,6 +134,7 @@ function listPaths(
   // Each part that is unknown or secret becomes `{{x}}`.
   const text = nameOf(segments, () => '{{x}}');
   const words = [...new Set(text.split(/[\s"'=]+/))].filter((word) => {
+    // An absolute path must lie in the project, and be more than its root.
     if (isAbsolute(word))
       return isWithin(access.root, word) && word.length > access.root.length + 1;
     // A source that starts with `~` or an unknown folder is mostly a path on the host, such as the result of a task.

@@ -18,7 +18,7 @@ import { listGroupReads, type Expression } from '../playbooks/computed-groups.js
 import type { Project } from '../playbooks/model.js';
 import { fitsPattern } from '../jinja/name-pattern.js';
 import type { Gap } from '../playbooks/project-files.js';
-import { listCreatedNames, mayCreate } from '../playbooks/run-time.js';
+import { creatorOf, listCreatedNames, mayCreate } from '../playbooks/run-time.js';
 import { listTaskLists } from '../playbooks/tasks.js';
 import { indexNames } from '../search/name-index.js';
 import { findReads } from '../names/reads.js';
@@ -101,12 +101,11 @@ function listInPlays(project: Project, trace: Tracer): readonly GroupUse[] {
       ...lists
         .flatMap(({ play }) => nodeAt(play, 'hosts') ?? [])
         .flatMap((name) => listTracedUses(trace, 'play', name, name)),
-      ...creatingTasks.flatMap((task) => {
-        const kind: GroupUseKind = task.action === 'group_by' ? 'group_by' : 'add_host';
-        return listCreatedNames(task, 'group').flatMap((name) =>
-          listTracedUses(trace, kind, name, name),
-        );
-      }),
+      ...creatingTasks.flatMap((task) =>
+        listCreatedNames(task, 'group').flatMap((name) =>
+          listTracedUses(trace, creatorOf(task), name, name),
+        ),
+      ),
     ];
   });
 }

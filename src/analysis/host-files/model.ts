@@ -159,13 +159,6 @@ export type Argument =
   | { readonly kind: 'list'; readonly items: readonly Argument[] }
   | { readonly kind: 'map'; readonly entries: ReadonlyMap<string, Argument> };
 
-/**
- * `createInputTest` caches a negative answer for only one in this many short lists, which is enough to cut a long chain
- * of them short. To cache all would hang a large review, because V8 takes minutes to add to a `WeakMap` with over two
- * million keys.
- */
-const shortListsPerAnswer = 61;
-
 export const holdsSecret = /* @__PURE__ */ createInputTest(({ kind }) => kind === 'secret');
 
 /**
@@ -178,8 +171,8 @@ export function createInputTest(test: (input: Input) => boolean): (inputs: Input
   return (inputs) => {
     /** Maps each list that is reached to the list that contains it. */
     const parents = new Map<Inputs, Inputs | undefined>([[inputs, undefined]]);
-    const isKnownMatch = (part: Inputs[number]): boolean =>
-      'kind' in part ? test(part) : answers.get(part) === true;
+    const isKnownMatch = (part: Inputs[number]): boolean | undefined =>
+      'kind' in part ? test(part) : answers.get(part);
     // A search by breadth: the loop also visits the lists that it adds to `parents`. It skips the parts of a list that
     // is cached as having no match. A match is cached for its list, and for each list around that.
     for (const list of parents.keys())
@@ -191,14 +184,29 @@ export function createInputTest(test: (input: Input) => boolean): (inputs: Input
         }
         if (!('kind' in part) && !parents.has(part)) parents.set(part, list);
       }
-    // Nothing has matched. That is cached for each long list, for a sample of the short ones, and for `inputs` itself
-    // if the search has gone through many lists.
-    let shortListCount = 0;
-    for (const list of parents.keys())
-      if (list.length > 8 || ++shortListCount % shortListsPerAnswer === 0) answers.set(list, false);
-    if (parents.size > shortListsPerAnswer) answers.set(inputs, false);
+    cacheMisses(answers, inputs, parents);
     return false;
   };
+}
+
+const maxShortLength = 8;
+const shortListsPerAnswer = 61;
+
+/**
+ * Records that the lists which a search has `reached` have no match. To cache all would hang a large review, because V8
+ * takes minutes to add to a `WeakMap` with over two million keys. So this caches each long list, a sample of the short
+ * ones, which is enough to cut a long chain of them short, and the `start` of a search that has reached many.
+ */
+function cacheMisses(
+  answers: WeakMap<Inputs, boolean>,
+  start: Inputs,
+  reached: ReadonlyMap<Inputs, unknown>,
+): void {
+  let shortListCount = 0;
+  for (const list of reached.keys())
+    if (list.length > maxShortLength || ++shortListCount % shortListsPerAnswer === 0)
+      answers.set(list, false);
+  if (reached.size > shortListsPerAnswer) answers.set(start, false);
 }
 
 /** Whether a later task has the same destination, so that this file only lasts if the destination is a folder. */

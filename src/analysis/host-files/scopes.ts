@@ -46,6 +46,10 @@ export interface Scopes extends Tracer {
 
 /**
  * `finderOf` gives the files that the lookups of a step read. `findShared` gives the cached inputs of an earlier task.
+ *
+ * Opening and tracing call each other, so `open` uses the `context` that is built last. If a `set_fact` may have set
+ * `url` from `port`, a scope asks the *tracer* for the inputs of `url` (`readUndecided`), and the tracer opens the
+ * scope of that `set_fact` to read `port`.
  */
 export function createScopes(
   engine: Engine,
@@ -54,16 +58,16 @@ export function createScopes(
 ): Scopes {
   // The cache, by step and host. `locals` are variables such as `item`, so each item of a loop gets a scope of its own,
   // and these share only the written values. The scope without `locals` is cached whole, as `plain`.
-  const opened = new Map<Step, Map<string, WrittenValues & { plain?: TemplateScope }>>();
+  const cache = new Map<Step, Map<string, WrittenValues & { plain?: TemplateScope }>>();
   const open: Scopes['open'] = (viewpoint, locals) => {
     const { step, host } = viewpoint;
     const values = memo(
-      memo(opened, step, () => new Map()),
+      memo(cache, step, () => new Map()),
       host,
       () => openWrittenValues(viewpoint),
     );
-    // The scope that evaluates a `loop` lacks the variables that keywords such as `remote_user` set. If the task has
-    // such keywords, that scope is not the plain one.
+    // The scope that evaluates a `loop` lacks the variables that keywords such as `remote_user` set
+    // (`ignoresKeywords`). If the task has such keywords, that scope is not the plain one.
     const isPlain =
       locals === undefined && !(viewpoint.ignoresKeywords && hasKeywordVariables(step));
     const openScope = (): TemplateScope =>
@@ -76,8 +80,6 @@ export function createScopes(
   const unsetAt: Scopes['unsetAt'] = (step) =>
     memo(unset, findOuterLoop(step) ?? step, () => new Set());
   const hasReadHostvars = (step: Step): boolean => hostvarsOf(engine).has(step);
-  // A scope and the tracer need each other. The tracer finds the inputs of a variable that earlier tasks may set
-  // (`readUndecided`), and for that it opens the scopes of those tasks.
   const context: ScopeContext = {
     engine,
     finderOf,
@@ -182,6 +184,8 @@ function noteUnset(
   engine.noteUnset({ kind: 'unset', name, text: otherHost }, listSetters);
 }
 
+const setByRun = 'only a run sets it';
+
 /**
  * Converts the value of a magic variable, one that Ansible sets itself, for the Jinja engine. An unknown value becomes
  * a hole. A known one is not recorded as an input, since the names of hosts, groups and folders are no secrets.
@@ -201,7 +205,7 @@ function findMagic(
     isGroupNames && engine.isCompared
       ? sharing.ask((anyHost) => hosts.listGroups(anyHost).join(), host)
       : '';
-  return holeOf(engine, isGroupNames ? 'a play may add the host to groups' : 'only a run sets it', [
+  return holeOf(engine, isGroupNames ? 'a play may add the host to groups' : setByRun, [
     decisive(name, name + (value.kind === 'unknown' ? describeGroups() : keyOf(value))),
   ]);
 }
@@ -223,7 +227,7 @@ function findDefault(engine: Engine, viewpoint: Viewpoint, name: string): Raw | 
   const ofKeyword = readFromKeyword(viewpoint, name);
   if (ofKeyword !== undefined || name === 'ansible_host') {
     const node = ofKeyword ? nodeOf(ofKeyword) : readDefault(viewpoint, name);
-    return textOf(node) ?? unknownFor('run-time', 'only a run sets it');
+    return textOf(node) ?? unknownFor('run-time', setByRun);
   }
   if (name === 'ansible_managed') {
     const text = project.files.all.config().get(managedSetting)?.value ?? 'Ansible managed';

@@ -79,6 +79,11 @@ export function mayCreate(text: string): boolean {
   return text.includes('group_by') || text.includes('add_host');
 }
 
+/** The module of a task that is known to create groups or hosts. */
+export function creatorOf({ action }: Task): Created['how'] {
+  return action === 'group_by' ? action : 'add_host';
+}
+
 /** Describes what one name in the arguments of the task may create. `text` is that name, as it is written. */
 export function describeCreated(
   play: Play,
@@ -86,30 +91,28 @@ export function describeCreated(
   kind: Created['kind'],
   text: string,
 ): Created {
-  const how = task.action === 'group_by' ? 'group_by' : 'add_host';
   const isOpen = isTemplated(text) && !hasFixedText(toPattern(text));
   const quotedWords = Array.from(text.matchAll(/["']([\w.-]+)["']/g), ([, word = '']) => word);
   // For a name such as `{{ item }}`, the likely names are the strings and keys in the task's loop and `vars`, and the
   // quoted words in the template.
   const names = isOpen ? [...stringsIn(inputsOf(task), true), ...quotedWords] : [text];
-  // Gives one fixed part of a name as Ansible spells it: with `-` for spaces, and after `force_valid_group_names`.
+  // A pattern is a list of the fixed parts of a name. Ansible spells these with `-` for spaces. If
+  // `force_valid_group_names` is on (`renamesGroups`), `constructedGroup` also puts `_` for each invalid character.
   const spellPart = (written: string, index: number): string => {
     const part = written.replaceAll(' ', '-');
     if (kind !== 'group' || !renamesGroups(play.folder.config)) return part;
-    // Ansible replaces a digit only at the start of a name. A leading `_`, which is removed again, protects the later
-    // parts.
+    // A digit is invalid only at the start of a name. In `os_{{ major }}9`, the later part `9` must keep its digit, so
+    // it is converted as `_9`, and the `_` is cut off again.
     return index === 0 ? constructedGroup(part) : constructedGroup(`_${part}`).slice(1);
   };
   const patterns = names
     .map(toPattern)
     .filter(hasFixedText)
     .map((parts) => parts.map(spellPart));
-  // Only the templates that read nothing but facts are removed: `os_{{ ansible_distribution }}` gives `os_`, which is
-  // its fixed text, while `os_{{ stage }}` gives `os_{{`, which is not.
-  const isOfFacts =
-    replaceTemplates(text, (code) => (readsOnlyFacts(code) ? '' : '{{')) ===
-    toPattern(text).join('');
-  return { kind, how, play, span: task.node, patterns, isOpen, isOfFacts };
+  // `os_{{ ansible_distribution }}` becomes `os_`, which equals its fixed text. `os_{{ stage }}` becomes `os_{{`.
+  const withoutFacts = replaceTemplates(text, (code) => (readsOnlyFacts(code) ? '' : '{{'));
+  const isOfFacts = withoutFacts === toPattern(text).join('');
+  return { kind, how: creatorOf(task), play, span: task.node, patterns, isOpen, isOfFacts };
 }
 
 /**
@@ -139,9 +142,9 @@ const nameArguments: Readonly<Record<Created['how'], Record<Created['kind'], rea
   };
 
 /** The values in the arguments of `group_by` or `add_host` that name hosts, or groups. */
-export function listCreatedNames({ action, args }: Task, kind: Created['kind']): readonly Node[] {
-  const keys = nameArguments[action === 'group_by' ? action : 'add_host'][kind];
-  return keys.flatMap((key) => itemsAt(args, key));
+export function listCreatedNames(task: Task, kind: Created['kind']): readonly Node[] {
+  const keys = nameArguments[creatorOf(task)][kind];
+  return keys.flatMap((key) => itemsAt(task.args, key));
 }
 
 /** The plays that run in turn: those of one playbook, or those of all playbooks if the user has named them. */

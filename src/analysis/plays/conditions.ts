@@ -40,12 +40,13 @@ export function withKeywords(outer: Scope, node: Node): Scope {
   if (node.kind !== 'map') return outer;
   const when = itemsAt(node, 'when');
   const scope = { ...outer, keywords: [...outer.keywords, node] };
-  // `isOptional` is true for a `failed_when` (`maySetNothing`) and for a tag such as `never`. Either adds a condition
-  // that is always a doubt. That of a tag has the reason `tags`, so that `findDoubts` can leave it to the command line.
-  const tagged = isOptional(node)
+  // `isOptional` is true if the tasks may have no effect although their `when` holds. That adds a condition which is
+  // always a doubt. If the cause is a `failed_when` or `run_once` (`maySetNothing`), the condition is empty. Otherwise
+  // the cause is a tag such as `never`, and the reason `tags` lets `findDoubts` leave it to the command line.
+  const outsideWhen = isOptional(node)
     ? withCondition(scope, maySetNothing(node) ? {} : { reason: 'tags' })
     : scope;
-  return when.length === 0 ? tagged : withCondition(tagged, { when });
+  return when.length === 0 ? outsideWhen : withCondition(outsideWhen, { when });
 }
 
 /** The innermost value of a keyword such as `run_once`. */
@@ -113,11 +114,11 @@ export function findDoubts(step: Step, host: string, overlay?: Overlay): Doubts 
     const variables = variablesAt({ step, host, isTesting });
     return overlay ? variables.overlay(overlay) : variables;
   };
-  // A task in a block usually takes the block's `when` as true, and so certainly sees what an earlier `set_fact` in the
-  // block has set. That must not be assumed while this very `when` is judged, which is what `isTesting` says.
+  // In `{when: x, block: [set_fact: {y: 1}, TASK]}`, TASK certainly sees `y`, since it runs only if `x` holds. While
+  // the inherited `x` itself is judged, `y` is not certain. `isTesting` turns that assumption off.
   let variablesForInherited: Variables | undefined;
   for (const condition of conditions) {
-    // With a command line, `isSelected` has judged the tags.
+    // If the `flags` of the command line are known, `isSelected` has judged the tags.
     const isJudgedByFlags = condition.reason === 'tags' && step.run.interpreter.flags !== undefined;
     // The conditions with `enters` are the play and the includes, which `findEntryDoubts` has judged.
     if (condition.enters !== undefined || isJudgedByFlags) continue;

@@ -138,48 +138,10 @@ export function openHosts(
   const read = once(() => readBack(inventory.select(everything).value));
   const groupsOf = once(() => rankGroups(inventory.listGroups()));
   const toLayers = layerMaker(inventory, ignoresUnreadFiles);
-  const listGroupNames = groupNameLister(inventory, (host) => hosts.listGroups(host));
+  const listGroups: Hosts['listGroups'] = (host) => groupsOf()(host).map(({ name }) => name);
+  const listGroupNames = groupNameLister(inventory, listGroups);
   const world = inventory.unknownHosts && openWorld(inventory.unknownHosts);
-  const views = oncePerObject((folder: PlaybookFolder) =>
-    oncePerObject((membership: Membership) =>
-      oncePerKey((host) => openView(folder, host, membership)),
-    ),
-  );
-  // For each folder, a test whether any group but `all` may set a variable. `indexJoinable` needs a host to put into
-  // these groups, but any host gives the same test, so the key has none.
-  const setByGroups = new Map<PlaybookFolder, NameTest>();
-  const openView = (folder: PlaybookFolder, host: string, membership: Membership): HostView => {
-    const seeHost = once(() => folders.see(folder, host, membership.joined));
-    const joinable = once(() =>
-      viewJoinable(hosts, folders, folder, { ...membership, name: host }),
-    );
-    // A quick test whether a group that the host only may join can set the variable. It spares viewing these groups.
-    const mayBeSetByJoin = (name: string): boolean =>
-      membership.possible.length > 0 &&
-      memo(setByGroups, folder, () => folders.indexJoinable(folder, host, () => true))(name);
-    const findLayers = (name: string): readonly PlayLayer[] => {
-      const { get, hasUnreadFiles } = seeHost().variables;
-      const value = get(name);
-      if (value === undefined && hasUnreadFiles === true && !ignoresUnreadFiles)
-        return unknownLayers;
-      const withPossibleJoins = mayBeSetByJoin(name) ? joinable() : undefined;
-      // A stand-in also gets the layers that would win if the unread inventory nested its groups otherwise. Undefined
-      // means that the variable may have any value.
-      const rivals = world?.standIns.has(host)
-        ? listRivalLayers(world, read(), seeHost(), name)
-        : [];
-      if (rivals === undefined) return unknownLayers;
-      return toLayers(name, value, withPossibleJoins, rivals);
-    };
-    return {
-      ...describeVariables(seeHost, joinable),
-      listLayers: oncePerKey(findLayers),
-      readGroupNames: once(() =>
-        world?.standIns.has(host) ? unknown : listGroupNames(host, membership),
-      ),
-    };
-  };
-  const hosts: Hosts = {
+  const hosts: Omit<Hosts, 'see'> = {
     read,
     hasCarriers: once(() => carrierNames(inventory.select(everything).value).length > 0),
     files: world ? [] : listInventoryPaths(inventory),
@@ -188,12 +150,50 @@ export function openHosts(
     listAll: once(() => [...read().hosts, ...(hosts.implicit ? [hosts.implicit] : [])]),
     isComplete: inventory.unreadSources.length === 0 && world === undefined,
     world,
-    listGroups: (host) => groupsOf()(host).map(({ name }) => name),
-    see: (folder, host, membership) =>
-      host === otherHost ? unknownView : views(folder)(membership)(host),
+    listGroups,
     indexJoinable: (folder, mayJoin) => folders.indexJoinable(folder, hosts.listAll()[0], mayJoin),
   };
-  return hosts;
+
+  // For each folder, a test whether any group but `all` may set a variable. It is the same for every host.
+  const setByGroups = new Map<PlaybookFolder, NameTest>();
+  /** In `membership`, the host is certainly in the `joined` groups, and only a run decides the `possible` joins. */
+  const openView = (folder: PlaybookFolder, host: string, membership: Membership): HostView => {
+    const seeHost = once(() => folders.see(folder, host, membership.joined));
+    const viewAfterAllJoins = once(() =>
+      viewJoinable(hosts, folders, folder, { ...membership, name: host }),
+    );
+    const findLayers = (name: string): readonly PlayLayer[] => {
+      const { get, hasUnreadFiles } = seeHost().variables;
+      const value = get(name);
+      if (value === undefined && hasUnreadFiles && !ignoresUnreadFiles) return unknownLayers;
+      // The view after all joins is slow, so it is opened only if some group sets the variable.
+      const mayBeSetByJoin =
+        membership.possible.length > 0 &&
+        memo(setByGroups, folder, () => folders.indexJoinable(folder, host, () => true))(name);
+      const joinable = mayBeSetByJoin ? viewAfterAllJoins() : undefined;
+      // A stand-in also gets the layers that would win if the unread inventory nested its groups otherwise. Undefined
+      // means that the variable may have any value.
+      const standInRivals = world?.standIns.has(host)
+        ? listRivalLayers(world, read(), seeHost(), name)
+        : [];
+      return standInRivals ? toLayers(name, value, joinable, standInRivals) : unknownLayers;
+    };
+    return {
+      ...describeVariables(seeHost, viewAfterAllJoins),
+      listLayers: oncePerKey(findLayers),
+      readGroupNames: once(() =>
+        world?.standIns.has(host) ? unknown : listGroupNames(host, membership),
+      ),
+    };
+  };
+  const cachedViews = oncePerObject((folder: PlaybookFolder) =>
+    oncePerObject((membership: Membership) =>
+      oncePerKey((host) => openView(folder, host, membership)),
+    ),
+  );
+  const see: Hosts['see'] = (folder, host, membership) =>
+    host === otherHost ? unknownView : cachedViews(folder)(membership)(host);
+  return { ...hosts, see };
 }
 
 /** The parts of a view that only read the layers of the host. */
@@ -238,8 +238,8 @@ const templatedNamesIn = oncePerObject(({ entries }: MapNode) =>
 );
 
 /**
- * Turns the value of a variable in the inventory into a layer. Above it come the values that only may beat it: those in
- * `standInRivals`, and those of the groups in `joinable`. Each of these layers keeps the name of its group.
+ * Turns the value of a variable in the inventory into a layer. Above it come its *rivals*, the values that only may
+ * beat it: those in `standInRivals`, and those of the groups in `joinable`. A rival keeps the name of its group.
  */
 type LayerMaker = (
   name: string,
@@ -257,13 +257,9 @@ function layerMaker(inventory: OpenInventory, ignoresUnreadFiles: boolean): Laye
   const combines = mergesMaps ? 'merge' : 'replace';
   const layersByNameAndValues = new Map<string, Map<unknown, PlayLayer[]>>();
   const numberOf = createNumbering();
-  // Plain scalars are equal by their value, and all other nodes by identity.
-  const identify = (node: Node): unknown =>
-    /^(?:string|int|bool)$/.test(node.kind) && !containsTemplate(node) && !('pythonType' in node)
-      ? keyOfValue(node)
-      : node;
   return (name, value, joinable, standInRivals) => {
-    // A map that is merged can be changed by lower groups too. Without a name, `listJoinable` gives these as well.
+    // Given a name, `listJoinable` gives only the layers that would beat the value. Under `hash_behaviour = merge`, a
+    // lower layer can add keys to a map too, so no name is given.
     const isMerged = mergesMaps && value?.kind === 'map';
     const rivalLayers = joinable
       ? [...standInRivals, ...listJoinable(joinable, isMerged ? undefined : spell(name))]
@@ -280,19 +276,22 @@ function layerMaker(inventory: OpenInventory, ignoresUnreadFiles: boolean): Laye
     const keyOfRivals = rivalValues.flatMap(({ group, node }) => [group, numberOf(node)]);
     const key =
       value && rivalValues.length === 0
-        ? identify(value)
+        ? identifyValue(value)
         : [value && numberOf(value), ...keyOfRivals].join();
     const toLayer = (node: Node, group?: string, condition?: string): PlayLayer => {
       const vars = mapAt(node, [[name, node]]);
       return { kind: 'host', name: group, order: undefined, combines, vars, condition };
     };
-    return memo(
-      memo(layersByNameAndValues, name, () => new Map()),
-      key,
-      () => [
-        ...(value ? [toLayer(value)] : []),
-        ...rivalValues.map(({ group, node }) => toLayer(node, group, mayApply)),
-      ],
-    );
+    const layersByValues = memo(layersByNameAndValues, name, () => new Map());
+    return memo(layersByValues, key, () => [
+      ...(value ? [toLayer(value)] : []),
+      ...rivalValues.map(({ group, node }) => toLayer(node, group, mayApply)),
+    ]);
   };
 }
+
+/** A key under which plain scalars are equal by their value, and all other nodes by identity. */
+const identifyValue = (node: Node): unknown =>
+  /^(?:string|int|bool)$/.test(node.kind) && !containsTemplate(node) && !('pythonType' in node)
+    ? keyOfValue(node)
+    : node;

@@ -8,6 +8,7 @@ import type { Call } from '../../analysis/catalog/model.js';
 import { isOurs } from '../../analysis/catalog/unknown.js';
 import { wordOfPath } from '../../analysis/catalog/words.js';
 import { writesFiles } from '../../analysis/host-files/task-files.js';
+import type { Step } from '../../analysis/traces/steps.js';
 import { once } from '../../base/data/memo.js';
 import { inputsOfArguments } from '../files/call-parts.js';
 import { sideKeys } from '../model/both.js';
@@ -34,7 +35,7 @@ export function withoutCovered(
     if (
       file === undefined ||
       entry.reason !== undefined ||
-      entry.isStillNamed === true ||
+      entry.isStillNamed ||
       compared.leftOut.size > 0
     )
       return entry;
@@ -97,43 +98,43 @@ function listUses({ reached, playbooks, catalogs, differences }: CatalogDiff): U
       files: { system },
       gaps,
     } = catalogs[key].plays.project;
-    const addRealPaths = (into: Set<string>, paths: Iterable<string>): void => {
-      for (const path of paths) into.add(system.realPath(resolve(root, path)));
+    const toRealPath = (path: string): string => system.realPath(resolve(root, path));
+    const addTraced: AddPaths = (paths) => {
+      for (const path of paths) uses.traced.add(toRealPath(path));
     };
     // A `gap` is a role or file that could not be read. Those of this tool's own collection (`isOurs`) are never read,
     // which is no loss.
-    addRealPaths(
-      uses.broken,
-      gaps.flatMap(({ name, span }) => (isOurs(name) ? [] : span.source.path)),
-    );
+    for (const { name, span } of gaps)
+      if (!isOurs(name)) uses.broken.add(toRealPath(span.source.path));
     for (const { step, missed } of playbooks.flatMap(({ stops }) => stops[key])) {
       // Two kinds of steps may use any file of their role, and any file outside roles. One leads to a role or file that
       // could not be read (`missed`), other than a missing role. The other is an `include_vars` with an unread file.
       const mayUseAnyFile = missed
         ? missed.gap.kind !== 'missing-role'
         : step.task?.action === 'include_vars' &&
-          step.run.state.unread.some((write) => write.step === step);
+          step.run.state.unread.some((unreadFile) => unreadFile.step === step);
       if (mayUseAnyFile) uses.openRoles.add(step.use?.role.path).add(undefined);
-      if (step.kind === 'role' && step.use) addRealPaths(uses.traced, [step.use.role.path]);
-      addRealPaths(uses.traced, listLoadedBy(step));
+      if (step.kind === 'role' && step.use) addTraced([step.use.role.path]);
+      addTraced(listLoadedBy(step));
     }
+    // `reached` has the calls of each evaluated step, by host.
     for (const [step, byHost] of reached[key]) {
-      const calls = new Set([...byHost.values()].flat());
-      // A task that all hosts skip still covers the template that it names. `listReads` mixes the names of variables
-      // with files, which it writes as `file /path`, so this keeps the files and cuts off their prefix.
-      if (calls.size === 0 && writesFiles(step))
-        addRealPaths(
-          uses.traced,
-          listReads(step)
-            .flat()
-            .flatMap((word) =>
-              word.startsWith(wordOfPath('/')) ? word.slice(wordOfPath('').length) : [],
-            ),
-        );
-      addCalls(uses, [...calls], addRealPaths);
+      const calls = [...new Set([...byHost.values()].flat())];
+      // A `template` or `copy` that all hosts skip still covers the file that it names.
+      if (calls.length === 0 && writesFiles(step)) addTraced(listNamedPaths(step));
+      addCalls(uses, calls, addTraced);
     }
   }
   return uses;
+}
+
+type AddPaths = (paths: Iterable<string>) => void;
+
+/** The files that a step names. `listReads` mixes them with the names of variables, and writes them as `file /path`. */
+function listNamedPaths(step: Step): readonly string[] {
+  return listReads(step)
+    .flat()
+    .flatMap((word) => (word.startsWith(wordOfPath('/')) ? word.slice(wordOfPath('').length) : []));
 }
 
 /** The role of a difference whose file of tasks cannot be parsed on exactly one side. Empty for any other difference. */
@@ -143,20 +144,15 @@ function listUnparsedRoles({ calls }: Difference): readonly (string | undefined)
 }
 
 /** Adds the files that the calls of one task use: their templates and sources, and those that their lookups read. */
-function addCalls(
-  uses: Uses,
-  calls: readonly Call[],
-  addRealPaths: (into: Set<string>, paths: Iterable<string>) => void,
-): void {
+function addCalls(uses: Uses, calls: readonly Call[], addTraced: AddPaths): void {
   const writes = calls.flatMap(({ files }) => files);
-  for (const used of new Set(writes.map((write) => write.used))) addRealPaths(uses.traced, used);
   // A template whose source is not known may be any file.
   if (writes.some(({ content, source }) => content.kind === 'not rendered' && source === undefined))
     uses.openRoles.add(calls[0]?.step.use?.role.path).add(undefined);
-  const read = listInputs(calls.map(inputsOfArguments)).flatMap(({ kind, name }) =>
+  const lookedUp = listInputs(calls.map(inputsOfArguments)).flatMap(({ kind, name }) =>
     kind === 'file' ? name : [],
   );
-  // `used` has the files that a call has read. The `Set` skips a collection of paths that several calls share.
-  for (const paths of new Set([read, ...calls.map(({ used }) => used)]))
-    addRealPaths(uses.traced, paths);
+  // `used` has the files that a write or a call has read. Many share that collection, so a `Set` drops the repeats.
+  const pathLists = [...writes.map(({ used }) => used), lookedUp, ...calls.map(({ used }) => used)];
+  for (const paths of new Set(pathLists)) addTraced(paths);
 }

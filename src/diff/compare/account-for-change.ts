@@ -73,6 +73,7 @@ export function accountForChange(
     (file) => !claimed.has(file.new),
   );
   const withComparedTasks = coverages.filter(({ evidence }) => evidence !== undefined);
+  const allEvidence = coverages.flatMap(({ evidence }) => evidence ?? []);
   // Steps 1 and 3 check the unclaimed files, and all changed files of the inventories whose tasks were compared.
   const changed = distinctFiles([
     ...withComparedTasks.flatMap(({ claims }) => claims.all),
@@ -81,19 +82,21 @@ export function accountForChange(
   // Opening a project is slow, so the open ones are reused if the tasks of every inventory were compared.
   const reuseOrListProjects = (): readonly Project[] =>
     withComparedTasks.length === coverages.length
-      ? withComparedTasks.flatMap(({ evidence }) => evidence?.projects.new ?? [])
+      ? allEvidence.map(({ projects }) => projects.new)
       : listProjects();
   // The part of the review for each inventory has named some files already. Steps 1 and 3 skip these.
   const namedByInventories = new Set(
     coverages.flatMap(({ comparison }) => (comparison ? listWholeFiles(comparison) : [])),
   );
+
   // Step 1. `listUnfoundFiles` gives the files of roles that are not found. `listUnseenEdits` gives the files that
   // `ansible.cfg` refers to, and those whose executable bit changes.
-  const search = { files, hosts, claimed, listProjects: reuseOrListProjects };
   const ofSettingsAndModes = listUnseenEdits({ files, coverages, unclaimed, listProjects, hosts });
+  const search = { files, hosts, claimed, listProjects: reuseOrListProjects };
   const filesOfStepOne = [...listUnfoundFiles(changed, search), ...ofSettingsAndModes].filter(
     ({ file }) => !namedByInventories.has(file),
   );
+
   // Step 2. An unclaimed file is named if it may matter, as when `findDoubt` gives a reason. The others are counted.
   const namedInStepOne = new Set(filesOfStepOne.map(({ file }) => file));
   const otherUnclaimed = unclaimed.filter(
@@ -108,11 +111,12 @@ export function accountForChange(
   const missing = hasUnclaimedContent(doubtsOfUnclaimed) ? listProjects().flatMap(listMissing) : [];
   for (const { name } of missing) doubts.push({ kind: 'missing-code', name });
   if (!comparesTasks) return { comparesTasks, doubts };
+
   // Step 3. An edit is `idle` if it reaches no host for a known reason, and `unexplained` if nothing accounts for it.
   const { unexplained, idle } = accountForEdits({
     files,
     changed,
-    evidence: withComparedTasks.flatMap(({ evidence }) => evidence ?? []),
+    evidence: allEvidence,
     printedWords: new Set(
       withComparedTasks.flatMap(({ comparison }) => [...(comparison?.printedWords ?? [])]),
     ),
@@ -164,9 +168,10 @@ function withoutEditsInNotices(
     coverages.flatMap(({ comparison }) => comparison?.taskNotices ?? []),
     ({ span }) => span.source.path,
   );
-  const isNoticed = ({ span: { source, start } }: Edit): boolean =>
-    notices.get(source.path)?.some(({ span }) => span.start <= start && start < span.end) === true;
-  return edits.filter((edit) => !isNoticed(edit));
+  return edits.filter(
+    ({ span: { source, start } }) =>
+      !notices.get(source.path)?.some(({ span }) => span.start <= start && start < span.end),
+  );
 }
 
 function distinctFiles(files: readonly ChangedFile[]): readonly ChangedFile[] {

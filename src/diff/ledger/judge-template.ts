@@ -105,8 +105,7 @@ export function judgeWithoutHosts(
   const [untaken] = (['new', 'old'] as const).flatMap((side) =>
     listUntakenBranches(lines[side], edited[side], renderings[side], isPrinted),
   );
-  if (untaken !== undefined)
-    return { kind: 'unexplained', reason: 'untaken-branch', guard: untaken.guard };
+  if (untaken) return { kind: 'unexplained', reason: 'untaken-branch', guard: untaken.guard };
   return isShown ? shown : rewritten;
 }
 
@@ -125,9 +124,7 @@ function listUntakenBranches(
     edited.flatMap(({ branch }) => branch ?? []),
     ({ outer }) => outer && [outer],
   );
-  const linesInside = lines.filter(
-    ({ branch }) => branch !== undefined && enclosingBranches.has(branch),
-  );
+  const linesInside = lines.filter(({ branch }) => branch && enclosingBranches.has(branch));
   const byBranch = groupedBy(linesInside.slice(0, maxSearched), ({ branch }) => branch);
   return [...enclosingBranches].filter((branch) => {
     const texts = byBranch.get(branch)?.map(({ text }) => text) ?? [];
@@ -152,6 +149,10 @@ function isInRendering(rendering: string, line: string): boolean {
   return line.split(jinjaTag).every((piece) => rendering.includes(piece.trim()));
 }
 
+/** These match the tidied tags that start a branch, and those that end one. `elif` and `else` do both. */
+const openingTag = /^\{%[-+]?(if|for|elif|else)\b/;
+const closingTag = /^\{%[-+]?(?:elif|else|endif|endfor)\b/;
+
 /**
  * Splits a template into tidied lines, and follows its `if` and `for` blocks to give each line its branch:
  *
@@ -168,28 +169,28 @@ function readLines(template: string, assumedNames: ReadonlySet<string>): readonl
   const writtenTags = uncommented.match(jinjaTag) ?? [];
   let tagCount = 0;
   /** The current branch of each open `if` and `for`. */
-  const blocks: Branch[] = [];
+  const openBranches: Branch[] = [];
   return tidyTemplate(uncommented)
     .split('\n')
     .map((text) => {
       // A line starts in the current branch. Its tags may start another branch, or name an assumed variable.
-      let branch = blocks.at(-1);
+      let branch = openBranches.at(-1);
       let isAssumed = branch?.isAssumed ?? false;
       for (const [code] of text.matchAll(jinjaTag)) {
         const asWritten = writtenTags[tagCount++] ?? code;
-        const [, keyword] = /^\{%[-+]?(if|for|elif|else|endif|endfor)\b/.exec(code) ?? [];
-        // `elif`, `else`, `endif` and `endfor` close the current branch. The first two then open the next one.
-        const closed = keyword?.startsWith('e') ? blocks.pop() : undefined;
-        isAssumed ||= mentionsAssumedName(code);
-        if (keyword === undefined || keyword.startsWith('end')) continue;
+        const closed = closingTag.test(code) ? openBranches.pop() : undefined;
+        const namesAssumed = mentionsAssumedName(code);
+        isAssumed ||= namesAssumed;
+        const [, keyword] = openingTag.exec(code) ?? [];
+        if (keyword === undefined) continue;
         // If the two lists of tags have got out of step, the tidied tag is used.
         const guard = tidyTemplate(asWritten) === code ? asWritten : code;
         branch = {
-          outer: blocks.at(-1),
+          outer: openBranches.at(-1),
           guard: keyword === 'else' ? (closed?.guard ?? guard) : guard,
-          isAssumed: ((closed ?? blocks.at(-1))?.isAssumed ?? false) || mentionsAssumedName(code),
+          isAssumed: ((closed ?? openBranches.at(-1))?.isAssumed ?? false) || namesAssumed,
         };
-        blocks.push(branch);
+        openBranches.push(branch);
       }
       return { text, isAssumed, branch };
     });

@@ -10,6 +10,7 @@
 import type { Files } from '../../ansible/files/files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { concatBoth, mapBoth, otherOf, type Both } from '../model/both.js';
+import { splitBy } from '../model/lists.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import { openCounterparts } from './counterparts.js';
 import { identify, listUnits, matchUnits, type Matching, type PlacedUnit } from './find-edits.js';
@@ -55,16 +56,15 @@ export function judgeUnits(
   // These units are no edits themselves. They only serve as the equals of edited ones.
   const ofUnchangedFiles = new Set(concatBoth(unitsOfGainedFiles));
   // The units that have moved, by their old and new file. At least one of these two is a changed file.
-  const movedByPaths = groupedBy(
+  const movedUnits = splitBy(
     acrossFiles.kept.filter(
       (pair) => !ofUnchangedFiles.has(pair.old) || !ofUnchangedFiles.has(pair.new),
     ),
     (pair) => `${pair.old.path}\n${pair.new.path}`,
   );
-  const movedUnits = [...movedByPaths.values()];
   // If a unit is removed in favour of its copy in an unchanged file, the edit is reported at the place of the removed
   // one.
-  const editedPlaces = new Map(
+  const placesOfRemoved = new Map(
     acrossFiles.kept
       .filter((pair) => ofUnchangedFiles.has(pair.new))
       .map((pair) => [pair.new.span, pair.old.span]),
@@ -73,13 +73,7 @@ export function judgeUnits(
     // First, each leaf of the units that have no equal anywhere.
     ...[...acrossFiles.edited.new, ...acrossFiles.edited.old]
       .filter((unit) => !ofUnchangedFiles.has(unit))
-      .flatMap((unit) =>
-        unit.leaves.map((leaf) => ({
-          fate: (unit.kind === 'variable' ? judgeVariable : judgeLeaf)(change, unit, leaf),
-          span: unit.kind === 'variable' ? unit.span : leaf.value,
-          key: nameLeaf(unit, leaf),
-        })),
-      ),
+      .flatMap((unit) => judgeLeaves(change, unit)),
     // Then the units that keep their text, but may run in another order.
     ...[...matchings.map(({ kept }) => kept), ...movedUnits].flatMap((pairs) =>
       judgeOrder(evidence, pairs),
@@ -88,10 +82,23 @@ export function judgeUnits(
     // another file. `judgeDisplaced` finds something only if the hosts are not known.
     ...matchings.flatMap(({ kept }) => judgeDisplaced(evidence, kept, false)),
     ...movedUnits.flatMap((pairs) => judgeDisplaced(evidence, pairs, true)),
-  ].map((edit) => ({ ...edit, span: editedPlaces.get(edit.span) ?? edit.span }));
+  ].map((edit) => ({ ...edit, span: placesOfRemoved.get(edit.span) ?? edit.span }));
 }
 
-/** Recognises an edited play or role entry on the other side by its name, and a play also by its position. */
+/** Gives each leaf of an edited unit a fate. A variable is reported as a whole, and any other leaf at its own value. */
+function judgeLeaves(change: Change, unit: PlacedUnit): readonly Judged[] {
+  const isVariable = unit.kind === 'variable';
+  return unit.leaves.map((leaf) => ({
+    fate: (isVariable ? judgeVariable : judgeLeaf)(change, unit, leaf),
+    span: isVariable ? unit.span : leaf.value,
+    key: isVariable ? unit.name : nameLeaf(leaf),
+  }));
+}
+
+/**
+ * Recognises an edited play or role entry on the other side. It `stays` if an edited unit there has its name. If both
+ * sides have equally many edited plays, the *rival* of a play is the one at the same position.
+ */
 function matchEditedPlays(edited: Matching['edited']): Pick<Change, 'stays' | 'findRivalPlay'> {
   const keyOfName = ({ kind, name }: PlacedUnit): string => `${kind} ${name}`;
   const editedNames = mapBoth(edited, (units) => new Set(units.map(keyOfName)));
@@ -108,14 +115,12 @@ function matchEditedPlays(edited: Matching['edited']): Pick<Change, 'stays' | 'f
   };
 }
 
-/** Such as `environment.DEBUG`. Deeper keys are left out, since they are data. */
-function nameLeaf({ kind, name }: PlacedUnit, { keys }: Leaf): string {
-  return kind === 'variable'
-    ? name
-    : keys
-        .slice(0, 2)
-        .filter((key) => !/^\d+$/.test(key))
-        .join('.');
+/** Such as `environment.DEBUG`. Indexes are left out, and so are deeper keys, since they are data. */
+function nameLeaf({ keys }: Leaf): string {
+  return keys
+    .slice(0, 2)
+    .filter((key) => !/^\d+$/.test(key))
+    .join('.');
 }
 
 /**

@@ -43,9 +43,9 @@ export function reportWrongType(
   mayWork: boolean,
 ): RuleFinding | undefined {
   // A type with `mayLose` comes from a value that another definition may always override, so it is not reported.
-  const reportable = broken.filter(({ mayLose }) => mayLose !== true);
+  const reportable = broken.filter(({ mayLose }) => !mayLose);
   // A type with `isDoubtful` needs a value that the project does not have. If all types do, the finding is a hint.
-  const certain = reportable.filter(({ isDoubtful }) => isDoubtful !== true);
+  const certain = reportable.filter(({ isDoubtful }) => !isDoubtful);
   // The message is about one type, preferably one with a `mistake`: a condition that is always true by accident, as
   // the string `'false'` is.
   const cause = certain.find(({ mistake }) => mistake) ?? certain[0] ?? reportable[0];
@@ -53,21 +53,7 @@ export function reportWrongType(
   const { type, from, mistake, onlyIf } = cause;
   const origin = from && `\`${from.name}\` (${lineOf(from.span)})`;
   const isCertain = certain.length > 0;
-  if (mistake !== undefined && isCertain) {
-    const [what, help] = explainMistake(cause, origin);
-    const message = `${what}, ${alwaysTrue}`;
-    // Without `forGate`, `diff --fail-on` would print the general sentence for this code, which is about strings.
-    const forGate =
-      type === 'map'
-        ? { cause: 'YAML reads a condition as a map, which is always true.' }
-        : undefined;
-    return {
-      diagnostic: diagnostic('lint/always-true-condition', node, message, { help, forGate }),
-      // The value itself may be reported as `lint/false-as-string`, which makes this finding needless. Findings are
-      // matched by code and place, so the message is empty.
-      explainedBy: from ? [diagnostic('lint/false-as-string', from.span, '')] : [],
-    };
-  }
+  if (isCertain && mistake) return reportAlwaysTrue(node, cause, origin);
   // `isResult` marks the whole result of a task, as in `when: probe` for `when: probe.changed`.
   if (isCertain && broken.every(({ isResult }) => isResult))
     return { diagnostic: reportResult(node, keyword, origin) };
@@ -83,6 +69,27 @@ export function reportWrongType(
   // A whole result is always true, which is a mistake on older cores too.
   const needsNewCore = !certain.some(({ isResult }) => isResult);
   return { diagnostic: hintIf(!isCertain, finding), needsNewCore };
+}
+
+/** The finding for a condition that is true by mistake. `origin` names the variable that gives the value. */
+function reportAlwaysTrue(
+  node: Node,
+  cause: PossibleType,
+  origin: string | undefined,
+): RuleFinding {
+  const [what, help] = explainMistake(cause, origin);
+  const message = `${what}, ${alwaysTrue}`;
+  // Without `forGate`, `diff --fail-on` would print the general sentence for this code, which is about strings.
+  const forGate =
+    cause.type === 'map'
+      ? { cause: 'YAML reads a condition as a map, which is always true.' }
+      : undefined;
+  return {
+    diagnostic: diagnostic('lint/always-true-condition', node, message, { help, forGate }),
+    // The value itself may be reported as `lint/false-as-string`, which makes this finding needless. Findings are
+    // matched by code and place, so the message is empty.
+    explainedBy: cause.from ? [diagnostic('lint/false-as-string', cause.from.span, '')] : [],
+  };
 }
 
 /** Maps a keyword to the test that it probably means if it is given the whole result of a task. */
@@ -130,7 +137,7 @@ function advise(node: Node, broken: readonly PossibleType[]): Advice | string {
   if (text === '') return 'remove the empty condition';
   if (isTemplated(text)) return 'remove the `{{ }}`, and compare the value, as in `X | length > 0`';
   // `is truthy` would keep a mistake, or change the meaning of a value that older versions converted to another type.
-  if (broken.some(({ mistake, wasConverted }) => mistake !== undefined || wasConverted === true))
+  if (broken.some(({ mistake, wasConverted }) => mistake !== undefined || wasConverted))
     return 'compare the value, as in `X | int > 0` or `X | length > 0`, or use `| bool` for a word such as `true`';
   const written = textAt(node).trimEnd();
   // Splits off the quotes of YAML, so that `"a or b"` becomes `"(a or b) is truthy"`.

@@ -50,28 +50,29 @@ export function findLosses(
   const variablesByName = groupedBy(variables, ({ name }) => name);
   // An inventory in this tool's own format (a typed one) may spell a name differently than Ansible gets it.
   const { nameInAnsible } = findSpellings(linted.resolved.inventory);
-  // Each view is a scope with some hosts of its play.
+  // Each view is a scope with some `hosts` of its play. `certain` are those to which the play certainly applies.
+  // `above` are the maps with which the scope overrides the inventory.
   const listViews = scopeViewer(project, linted);
   const findRead = createReadFinder(project);
   // `groupHostsByWinner(hosts)(name)` maps each entry of the inventory with that name to the hosts on which it wins.
   const groupHostsByWinner = createWinnerGrouper(variablesByName);
   const confirmerIn = createConfirmers(project, linted);
   // The names that a map sets, as far as they are among those of `variables`.
-  const listNames = oncePerObject(({ entries }: MapNode) => {
+  const listSetByMap = oncePerObject(({ entries }: MapNode) => {
     const names = entries.map(({ key }) => nameInAnsible(key));
     return new Set(names.filter((name) => variablesByName.has(name)));
   });
   // The names among those of `variables` that the inventory sets for any of the hosts.
   const listSetByInventory = oncePerObject((hosts: readonly HostLayers[]) => {
     const maps = new Set(hosts.flatMap(({ layers }) => layers.map(({ vars }) => vars)));
-    return [...new Set([...maps].flatMap((vars) => [...listNames(vars)]))];
+    return [...new Set([...maps].flatMap((vars) => [...listSetByMap(vars)]))];
   });
   const losses = new Map<Variable, Loss>();
-  // `above` are the maps with which the scope overrides the inventory. The play certainly applies to `certainHosts`.
+  // The first pass finds the losses.
   for (const { scope, above, certain: certainHosts } of listViews()) {
     // A name is contested if both the inventory and the scope set it.
     const contested = listSetByInventory(certainHosts).filter((name) =>
-      above.some(({ vars }) => listNames(vars).has(name)),
+      above.some(({ vars }) => listSetByMap(vars).has(name)),
     );
     const confirmLoss = confirmerIn(scope, contested);
     for (const name of contested)
@@ -84,7 +85,7 @@ export function findLosses(
         const read = findRead(scope, name);
         // The rival is the value of the play or role that certainly replaces this one.
         const rival = read && findRival(above, variable, combines);
-        if (read === undefined || rival === undefined) continue;
+        if (!read || !rival) continue;
         // The written files suggest a loss. The interpreter says which of the hosts really get to the read.
         const losingHosts = confirmLoss(variable, hosts);
         const createLoss = (): Loss => ({
@@ -98,7 +99,7 @@ export function findLosses(
       }
   }
   if (losses.size === 0) return losses;
-  // A second pass sets `isUsedByAPlay` if some scope reads a lost value, and has no rival for it.
+  // The second pass sets `isUsedByAPlay` if some scope reads a lost value, and has no rival for it.
   const lostNames = new Set([...losses.keys()].map(({ name }) => name));
   for (const { scope, above, hosts } of listViews())
     for (const name of listSetByInventory(hosts).filter((candidate) => lostNames.has(candidate)))

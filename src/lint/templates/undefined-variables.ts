@@ -46,8 +46,6 @@ export function findUndefinedVariables(
   files: LintedFiles,
   linted: LintedHosts,
 ): readonly Foldable[] {
-  const { use, folders, sources } = files;
-  const { project } = use;
   const { values, findWinner, isSetForAll } = listTemplated(linted);
   // A `guard` is a condition or filter that protects the read. `isGiven` is true for Ansible's own variables.
   const needs = values.flatMap((value) =>
@@ -57,6 +55,24 @@ export function findUndefinedVariables(
         : [],
     ),
   );
+  const judgeLacks = createLackJudge(files, linted);
+  const lacks = needs.flatMap((need): Lack | [] => {
+    const hostsWithValue = need.value.listHosts();
+    // `findWinner` gives the definition that a host gets from the inventory, if it has any.
+    const hosts = hostsWithValue.filter((host) => findWinner(host, need.name) === undefined);
+    return hosts.length === 0
+      ? []
+      : { ...need, hosts, worksElsewhere: hosts.length < hostsWithValue.length };
+  });
+  return [...groupedBy(lacks, ({ name }) => name)].flatMap(judgeLacks);
+}
+
+/** Gives at most one finding for all the lacks of one variable. */
+type LackJudge = (variable: [name: string, lacks: readonly Lack[]]) => Foldable | [];
+
+function createLackJudge(files: LintedFiles, linted: LintedHosts): LackJudge {
+  const { use, folders, sources } = files;
+  const { project } = use;
   // Whether a plugin, file or role that was not read may set any variable for a host.
   const mayBeHidden = hiddenValueTester(use, playsOf(project, linted));
   const findSign = openMistakeSigns(files, linted, mayBeHidden);
@@ -73,16 +89,7 @@ export function findUndefinedVariables(
         certainHosts.some((host) => lacking.has(host)) && findFirstRead(project, scope, value.name),
     );
   };
-  // `findWinner` gives the definition that a host gets from the inventory, if it has any.
-  const toLack = (need: Need): readonly Lack[] => {
-    const hostsWithValue = need.value.listHosts();
-    const hosts = hostsWithValue.filter((host) => findWinner(host, need.name) === undefined);
-    return hosts.length === 0
-      ? []
-      : [{ ...need, hosts, worksElsewhere: hosts.length < hostsWithValue.length }];
-  };
-  // Gives at most one finding for all the lacks of one variable.
-  const checkVariable = (name: string, lacks: readonly Lack[]): Foldable | readonly Foldable[] => {
+  return ([name, lacks]) => {
     // The definitions by their origin: this `inventory`, an `other environment`, or the `run` (plays, roles and tasks),
     // which may give any host a value.
     const setters = sortSetters(listDefinitions(files, name), use, listInventoryPaths());
@@ -92,14 +99,14 @@ export function findUndefinedVariables(
     );
     if (unreadSourceMaySet || setters.has('run') || isPassed(project, name)) return [];
     // Names an unread source that may give these hosts the variable, as by adding them to a group that sets it.
-    const findSource = ({ hosts }: Lack): string | undefined =>
+    const findUnreadSource = ({ hosts }: Lack): string | undefined =>
       findSettingSource(linted.gaps, hosts, setters.get('inventory') ?? [])?.label;
     // The first lack with a sign of a mistake is the finding for this variable.
     for (const lack of lacks) {
       const sign = findSign(lack, setters.get('other environment') ?? []);
       if (sign === undefined) continue;
-      const source = findSource(lack);
-      // Either kind of unread setter is named in the message, but only an unread source lowers the warning to a hint.
+      const source = findUnreadSource(lack);
+      // The message names an unread source or an unread file, but only a source lowers the warning to a hint.
       const unreadSetter =
         source ?? (lack.hosts.some(mayBeHidden) ? 'a file that was not read' : undefined);
       return { diagnostic: hintIf(source !== undefined, report(lack, lacks, sign, unreadSetter)) };
@@ -107,14 +114,11 @@ export function findUndefinedVariables(
     // Without a sign, only the hosts that certainly lack it get a hint. A shared value may need a variable that only
     // some of its hosts have, which is fine unless a play reads the value on the others.
     const certainLacks = lacks
-      .filter((lack) => findSource(lack) === undefined)
+      .filter((lack) => findUnreadSource(lack) === undefined)
       .map((lack) => ({ ...lack, hosts: lack.hosts.filter((host) => !mayBeHidden(host)) }))
       .filter((lack) => lack.hosts.length > 0 && (!lack.worksElsewhere || isReadByPlay(lack)));
     return certainLacks[0] ? toHint(name, report(certainLacks[0], certainLacks)) : [];
   };
-  return [...groupedBy(needs.flatMap(toLack), ({ name }) => name)].flatMap(([name, lacks]) =>
-    checkVariable(name, lacks),
-  );
 }
 
 const maxRelated = 3;

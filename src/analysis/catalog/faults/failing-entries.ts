@@ -69,19 +69,20 @@ export function findEntryInLoop(
     job.scopes.hasReadHostvars(step) ||
     listTemplates(loop.value, []).some(({ node }) => node.value.includes('hostvars'));
   if (!mayHoldEntries) return undefined;
-  const isNew = isNewCore(job.engine.controller);
-  const failsAtOnce = isNew || evaluatesTerms.has(shortPluginName(loop.key.slice('with_'.length)));
+  const isNewVersion = isNewCore(job.engine.controller);
+  const failsWholeLoop =
+    isNewVersion || evaluatesTerms.has(shortPluginName(loop.key.slice('with_'.length)));
   // On an older core, a loop such as `with_items` passes a broken entry on without failing.
-  if (!failsAtOnce && loop.key !== 'loop') return undefined;
+  if (!failsWholeLoop && loop.key !== 'loop') return undefined;
   const failsInTask = createTaskTest(job);
   for (const pass of passes) {
     // A pass with `doubt` may never happen.
     const candidates = pass.doubt ? [] : listBrokenInItem(job, pass);
     // An older core fails only if the variables of the task do not supply the missing name either.
-    const broken = isNew ? candidates[0] : candidates.find(failsInTask);
+    const broken = isNewVersion ? candidates[0] : candidates.find(failsInTask);
     if (broken === undefined) continue;
     const fault = toEntryFault(job, broken);
-    if (failsAtOnce) return { kind: 'loop fails', fault };
+    if (failsWholeLoop) return { kind: 'loop fails', fault };
     const withUndefinedItem = undefineItem(job, pass, broken);
     return failsInLabel(job, withUndefinedItem)
       ? { kind: 'loop fails', fault }
@@ -121,14 +122,14 @@ function listBrokenInItem(job: TaskJob, pass: Pass<Raw>): readonly BrokenEntry[]
 
 /**
  * Returns a test whether the failing template of a broken entry also fails with the variables of the task. It does not
- * if the loop sets the missing name. Each template is evaluated only once. A repeated one gives false, as it did the
- * first time, since the search ends at the first true.
+ * if the loop sets the missing name. The caller stops at the first template that fails, so one that comes up again has
+ * passed before, and is not evaluated twice.
  */
 function createTaskTest({ engine, step, openScope }: TaskJob): (broken: BrokenEntry) => boolean {
-  const tested = new Set<object>();
+  const testedTemplates = new Set<object>();
   return ({ template, missingNames }) =>
     !missingNames.some((name) => listLoopNames(step.task).includes(name)) &&
-    addIfNew(tested, template.node) &&
+    addIfNew(testedTemplates, template.node) &&
     findUndefinedIn(engine, openScope(), template) !== undefined;
 }
 

@@ -69,8 +69,8 @@ export function describeWrites(
   const findWriters = indexWriters(sides, differences);
   const shownFailures = new Set<Failure>();
   const entries = new Map<string, FileChange & Record<'hosts' | 'causes', string[]>>();
-  // For each entry, its hosts so far, grouped by the edits that reach them. It only serves `maxSearchedHosts`.
-  const hostsByEdits = oncePerObject((_entry: FileChange) => new Map<string, string[]>());
+  // For each entry, its hosts so far, grouped by the edits that reach them, so that `maxSearchedHosts` can be kept.
+  const hostsByCauseMask = oncePerObject((_entry: FileChange) => new Map<string, string[]>());
   for (const pair of pairs) {
     const { host, writes } = pair;
     const description = describe(pair);
@@ -88,7 +88,7 @@ export function describeWrites(
     const failedBefore =
       !writes.old && failures.length > 0 && failures.every((failure) => failure.isOld?.());
     // An entry shows one failure, preferably one that the change has caused.
-    const failure = failedBefore
+    const mainFailure = failedBefore
       ? undefined
       : (failures.find(({ isNewFailure }) => isNewFailure) ?? failures[0]);
     const change = {
@@ -97,25 +97,27 @@ export function describeWrites(
       notifies,
       ...publishGuards(write.conditions),
     };
+
     // Hosts with the same key share an entry. If a destination has a part that only a run knows, different files may
     // look the same, so their source is part of the key.
-    const key = JSON.stringify([change, showsHole(change.path) && source, keyOfFailure(failure)]);
+    const key = JSON.stringify([
+      change,
+      showsHole(change.path) && source,
+      keyOfFailure(mainFailure),
+    ]);
     const entry = memo(entries, key, () => ({
       ...change,
-      ...(failure && wordFailure(failure)),
+      ...(mainFailure && wordFailure(mainFailure)),
       span,
       source: source && nameOn(sides.new, source),
       hosts: [],
       causes: [],
     }));
     entry.hosts.push(host);
-    // `causes` of a call is a bit mask of the edits that reach it, and `findCauses` searches for the edits that really
-    // change the call. Of the hosts with equal masks, only the first `maxSearchedHosts` are searched.
-    const similarHosts = memo(
-      hostsByEdits(entry),
-      writers.map(({ causes }) => causes).join(),
-      () => [],
-    );
+
+    // `causes` of a call is a bit mask of the edits that may reach it. `findCauses` searches for those that change it.
+    const causeMask = writers.map(({ causes }) => causes).join();
+    const similarHosts = memo(hostsByCauseMask(entry), causeMask, () => []);
     similarHosts.push(host);
     if (similarHosts.length <= maxSearchedHosts) pushAll(entry.causes, writers.flatMap(findCauses));
   }

@@ -156,8 +156,9 @@ const maxCopied = 100_000;
 /** Undefined if the contents are the same. A content without `segments` fails, or lacks its source. */
 function describeContents(writes: Both<FileWrite>, tools: Tools): Aspect | undefined {
   const { digests } = tools;
-  const { old, new: current } = mapBoth(writes, ({ content }) => content);
-  const digestOf = mapBoth(writes, ({ content }) => digests.ofContent(content));
+  const contents = mapBoth(writes, ({ content }) => content);
+  const { old, new: current } = contents;
+  const digestOf = mapBoth(contents, digests.ofContent);
   // A source that Git ignores is missing in every revision, and not rendered in the working tree. That is no change.
   if (digestOf.old === digestOf.new || (old.kind === 'missing' && current.kind === 'not rendered'))
     return undefined;
@@ -172,9 +173,9 @@ function describeContents(writes: Both<FileWrite>, tools: Tools): Aspect | undef
   if (unrendered !== undefined)
     return remark('may change', `not compared: ${nameOf(unrendered.segments, String)}`);
   const unopened = { old: old.segments, new: current.segments };
-  // The result of a lookup of `template` is one hole if any part of that template is. `openTemplates` replaces it with
-  // those parts, which may prove a difference. `exact` is the version that may serve as such a proof, and
-  // `opened.shown` the version to print. `exact` is `unopened` itself if there is no such version.
+  // If a template has one hole, the whole result of its `lookup('template', …)` is a hole, which hides an edit of its
+  // fixed text. `openTemplates` puts the parts of the template in its place, in two versions: `shown` is printed, and
+  // `exact` may prove a difference. If nothing is opened, or a filter may undo a difference, `exact` is `unopened`.
   const opened = openTemplates(unopened, tools);
   const { exact } = opened;
   const isCertain =

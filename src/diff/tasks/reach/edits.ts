@@ -103,7 +103,6 @@ export function findEdits(sides: Both<PlaySide>, request: EditRequest): Edits {
   const readers = sideKeys.map((key) => indexInventory(sides[key], files.length > 0));
   const spread = createSpread(origins, readers);
   const hosts = new Set<string>();
-  const plays = new Map<Play, boolean>();
   /** Registers a cause that counts only for the hosts that it lists, and notes those hosts as changed. */
   const addForHosts = (origin: Origin): Causes => {
     for (const host of origin.hosts ?? []) hosts.add(host);
@@ -122,9 +121,45 @@ export function findEdits(sides: Both<PlaySide>, request: EditRequest): Edits {
   for (const name of changesServices ? findChangedGroups(sides, reroutedHosts) : [])
     for (const word of [groupWord(name), anyGroup, playHosts, 'hostvars'])
       spread.addWord(word, origins.widen(origins.add({ kind: 'group', name })));
-  // `hidden` is undefined for a readable file, which passes the filter. An empty `hidden` means that a side cannot read
-  // the file and that no name in it is known, so there is nothing to follow.
-  for (const file of files.filter(({ hidden }) => hidden?.length !== 0)) {
+  const edits = {
+    files,
+    origins,
+    readers,
+    spread,
+    hosts,
+    plays: new Map<Play, boolean>(),
+    changesServices,
+  };
+  addFileCauses(sides, edits, reroutedHosts);
+  // Every step of a play reads the word `courseOfRun`, so this cause reaches all tasks of these hosts.
+  if (reroutedHosts.size > 0)
+    spread.addWord(courseOfRun, addForHosts({ kind: 'host', name: '', hosts: reroutedHosts }));
+  const formerNames = new Map(
+    changes.flatMap(({ subject, action, name, old }) =>
+      subject === 'host' && action === 'renamed' && old?.name ? [[name, old.name]] : [],
+    ),
+  );
+  return { ...edits, formerNames, changedVariables: [...variables.keys()] };
+}
+
+/** The parts of `Edits` to which the changed files add. */
+interface GrowingEdits extends Pick<Edits, 'files' | 'origins' | 'spread'> {
+  readonly hosts: Set<string>;
+  readonly plays: Map<Play, boolean>;
+}
+
+/**
+ * Makes a cause of each edited file, and notes the plays and hosts that use the file. The hosts that may run other
+ * tasks because of it are added to `reroutedHosts`.
+ */
+function addFileCauses(
+  sides: Both<PlaySide>,
+  { files, origins, spread, hosts, plays }: GrowingEdits,
+  reroutedHosts: Set<string>,
+): void {
+  for (const file of files) {
+    // If a side cannot read the file, and no name in it is known, there is nothing to follow.
+    if (file.hidden?.length === 0) continue;
     const origin: Origin = { kind: 'file', name: file.name };
     const reachesAll = reachesAllTasks(sides, file);
     // A file of settings matters only if it changes the text of `ansible_managed`, or may affect every task.
@@ -143,25 +178,6 @@ export function findEdits(sides: Both<PlaySide>, request: EditRequest): Edits {
     if (reachesAll) for (const host of file.listHosts()) reroutedHosts.add(host);
     else if (file.kind === 'content') for (const host of file.listHosts()) hosts.add(host);
   }
-  // Every step of a play reads the word `courseOfRun`, so this cause reaches all tasks of these hosts.
-  if (reroutedHosts.size > 0)
-    spread.addWord(courseOfRun, addForHosts({ kind: 'host', name: '', hosts: reroutedHosts }));
-  const formerNames = new Map(
-    changes.flatMap(({ subject, action, name, old }) =>
-      subject === 'host' && action === 'renamed' && old?.name ? [[name, old.name]] : [],
-    ),
-  );
-  return {
-    files,
-    origins,
-    readers,
-    spread,
-    hosts,
-    formerNames,
-    changedVariables: [...variables.keys()],
-    plays,
-    changesServices,
-  };
 }
 
 /** The lines of `ansible.cfg` that may affect every task, such as `hash_behaviour = merge` or `roles_path = vendor`. */
@@ -202,6 +218,7 @@ function listEditedFiles(
   return [...files, ...varsFiles].flatMap((file): EditedFile | [] => {
     const latest = existsOn(sides.new, file.new) ? 'new' : 'old';
     // `findReaches` also looks in the playbooks that `--playbook` does not name. Only the uses in the named ones count.
+    // Each use has the side (`key`) and the `plays` in which it was found.
     const uses = findReaches(sides, file, latest).filter(
       ({ plays, key }) => plays === sides[key].plays(),
     );
