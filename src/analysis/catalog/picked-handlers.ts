@@ -124,29 +124,31 @@ export function createPicker(handlers: readonly Step[], facts: HandlerFacts): Pi
   return (notified, time) => {
     const wanted = toTemplate(notified);
     const picked = new Map<Step, boolean>();
-    // The names of the handlers that were reached so far by their name, and of those that were reached by a topic.
-    const reachedNames = new Set<string>();
-    const listenerNames = new Set<string>();
+    // The names of the handlers that are picked so far: those that `wanted` names, and those that listen to it.
+    const pickedByName = new Set<string>();
+    const pickedByTopic = new Set<string>();
     /** The first handler that certainly has the name, and certainly is loaded. It hides those after it. */
     let winner: Step | undefined;
     for (const { handler, name } of ranked) {
       const load = loadOf(handler);
-      // ansible-core 2.14 may run the same handler for another use of its role too.
+      // First by its name. That counts until there is a winner, except that ansible-core 2.14 may run the winner for
+      // another use of its role too.
       const mayStillWin =
         winner === undefined || (load?.isForOldCore && winner.node === handler.node);
       if (mayStillWin && name !== '' && fits(handler, name, wanted)) {
         // The handler maps to true unless one of the same fixed name ranks higher, and may be loaded too.
-        picked.set(handler, !reachedNames.has(name) || isTemplated(name));
-        reachedNames.add(name);
+        picked.set(handler, !pickedByName.has(name) || isTemplated(name));
+        pickedByName.add(name);
         // The handlers of the play are always loaded. Those of an included role are loaded from the time `since` on.
-        const isLoaded =
+        const isCertainlyLoaded =
           load === undefined || (load.since < time && facts.isLoaded(load.role, time));
-        if (isLoaded && !isTemplated(name) && !isTemplated(wanted)) winner ??= handler;
+        if (isCertainlyLoaded && !isTemplated(name) && !isTemplated(wanted)) winner ??= handler;
       }
-      // The oldest versions run every listener, and the newer ones only the first of each name.
+      // Then by its topics, whatever has won. The oldest versions run every listener, and the newer ones only the first
+      // of each name, so a later one maps to false.
       if (!listTopics(handler).some((topic) => fits(handler, topic, wanted))) continue;
-      picked.set(handler, picked.get(handler) === true || !listenerNames.has(name));
-      if (name !== '' && !isTemplated(name)) listenerNames.add(name);
+      picked.set(handler, picked.get(handler) === true || !pickedByTopic.has(name));
+      if (name !== '' && !isTemplated(name)) pickedByTopic.add(name);
     }
     return picked;
   };
@@ -168,21 +170,19 @@ function listBlocks(handlers: readonly Step[]): readonly (readonly Step[])[] {
 }
 
 /**
- * Maps the steps of a handler to those of the same handler in the last use of its role. Where both make the same calls,
- * it does not matter which Ansible picks. A handler that may run for each use has no such counterpart.
+ * Maps the steps of a handler to those of the same handler in the last use of its role. With `roles: [web, db, web]`,
+ * the first `restart` of `web` maps to the second. Where both make the same calls, it does not matter which Ansible
+ * picks. A handler that may run for each use has no such counterpart.
  */
 export function findCounterparts(steps: readonly Step[]): ReadonlyMap<Step, Step> {
   const stepsByHandler = groupedBy(steps, findHandler);
-  /** A handler with `listen` may run once for each use that Ansible tells apart, so such uses get different keys. */
-  const keyOf = (handler: Step): string =>
-    listTopics(handler).length > 0 && handler.use ? describeCachedRole(handler.use) : '';
   const namedInRoles = [...stepsByHandler.keys()].filter(
     (handler) => loadOf(handler) !== undefined && writtenName(handler) !== '',
   );
   const counterparts = new Map<Step, Step>();
   // `uses` are the steps of one written handler, one for each use of its role.
   for (const uses of groupedBy(namedInRoles, ({ node }) => node).values())
-    for (const equalUses of uses.length < 2 ? [] : groupedBy(uses, keyOf).values()) {
+    for (const equalUses of uses.length < 2 ? [] : groupedBy(uses, keyOfUse).values()) {
       // A handler that includes a file has several steps. Those of each earlier use are matched by their position.
       const stepsOfLastUse = stepsByHandler.get(equalUses.at(-1) ?? equalUses[0]);
       for (const handler of equalUses.slice(0, -1))
@@ -192,6 +192,11 @@ export function findCounterparts(steps: readonly Step[]): ReadonlyMap<Step, Step
         }
     }
   return counterparts;
+}
+
+/** A handler with `listen` may run once for each use that Ansible tells apart, so such uses get different keys. */
+function keyOfUse(handler: Step): string {
+  return listTopics(handler).length > 0 && handler.use ? describeCachedRole(handler.use) : '';
 }
 
 /** Whether `coveringEntries` has the same calls as `entries`, under no further conditions. */

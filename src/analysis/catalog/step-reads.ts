@@ -116,34 +116,37 @@ function withoutFolders(words: Words): Words {
 /** Gives the function that lists the words of a task, or of the keywords of a play, role or block. */
 const keywordReader = oncePerObject((project: Project) =>
   oncePerObject((node: Node): Words => {
-    const { ofValue } = wordsIn(project);
-    if (node.kind !== 'map') return withoutFolders(ofValue(node));
-    return node.entries.flatMap(({ key, value }) => {
-      // A fixed `name` is only a label.
-      if (key === 'name' && !containsTemplate(value)) return [];
-      // Keys such as `failed_when` and `ansible.builtin.assert` hold expressions without braces, and so may `apply`.
-      const isCode =
-        /(?:when|until|assert|debug)$/.test(key) ||
-        (key === 'register' && value.kind === 'map') ||
-        nodeAt(value, 'apply') !== undefined;
-      const words = ofValue(value, isCode);
-      if (labelKey.test(key)) return withoutFolders(words);
-      // `diff` compares the variables in these files one by one, so the words for files and folders are dropped.
-      if (key === 'vars_files')
-        return words.filter((word) => !/^(?:file|folder|near|far) /.test(word));
-      // The result of a template in a condition is evaluated once more, as in `changed_when: "{{ check }}"`.
-      const condition = /(?:when|until)$/.test(key) ? value : nodeAt(value, 'that');
-      if (condition && containsTemplate(condition) && computesCode(condition))
-        return [...words, anyVariable];
-      // With a key such as `run_once` or `ansible.builtin.pause`, only the first host of the play runs the task.
-      if (/(?:^|\.)(?:run_once|pause|add_host)$/.test(key)) return [...words, playHosts];
-      // `with_fileglob` reads what the lookup `fileglob` does. `false` says that its terms may name any file.
-      return key.startsWith('with_')
-        ? [...words, ...wordsOfLookup(key.slice('with_'.length), false)]
-        : words;
-    });
+    if (node.kind !== 'map') return withoutFolders(wordsIn(project).ofValue(node));
+    return node.entries.flatMap((entry) => wordsOfEntry(project, entry));
   }),
 );
+
+/** The words of one keyword, or of a module with its arguments. `ofValue` finds the templates and paths in a value. */
+function wordsOfEntry(project: Project, { key, value }: Entry): Words {
+  // A fixed `name` is only a label.
+  if (key === 'name' && !containsTemplate(value)) return [];
+  // Keys such as `failed_when` and `ansible.builtin.assert` hold expressions without braces. So does a map under
+  // `register`, and so may the keywords under the `apply` of an include.
+  const isCode =
+    /(?:when|until|assert|debug)$/.test(key) ||
+    (key === 'register' && value.kind === 'map') ||
+    nodeAt(value, 'apply') !== undefined;
+  const words = wordsIn(project).ofValue(value, isCode);
+  if (labelKey.test(key)) return withoutFolders(words);
+  // `diff` compares the variables in these files one by one. So the words for paths are dropped, both those for fixed
+  // ones (`file …`, `folder …`) and those for computed ones (`near …`, `far …`).
+  if (key === 'vars_files') return words.filter((word) => !/^(?:file|folder|near|far) /.test(word));
+  // The result of a template in a condition is evaluated once more, as in `changed_when: "{{ check }}"`.
+  const condition = /(?:when|until)$/.test(key) ? value : nodeAt(value, 'that');
+  if (condition && containsTemplate(condition) && computesCode(condition))
+    return [...words, anyVariable];
+  // With a key such as `run_once` or `ansible.builtin.pause`, only the first host of the play runs the task.
+  if (/(?:^|\.)(?:run_once|pause|add_host)$/.test(key)) return [...words, playHosts];
+  // `with_fileglob` reads what the lookup `fileglob` does. `false` says that its terms may name any file.
+  return key.startsWith('with_')
+    ? [...words, ...wordsOfLookup(key.slice('with_'.length), false)]
+    : words;
+}
 
 /** Whether a step runs only if its role has not run before. */
 export function isRepeated({ scope }: Step): boolean {
@@ -163,10 +166,11 @@ export const listReads = oncePerObject((step: Step): readonly Words[] => {
   const { kind, task, run, node, path = '' } = step;
   const lists = listWordsOfYaml(step);
   if (isRepeated(step)) lists.push([wordOfRole(step)]);
-  if (kind === 'play') {
-    const { ofValue } = wordsIn(run.project);
-    lists.push([courseOfRun], withoutFolders(ofValue(nodeAt(node, 'hosts') ?? node)));
-  }
+  if (kind === 'play')
+    lists.push(
+      [courseOfRun],
+      withoutFolders(wordsIn(run.project).ofValue(nodeAt(node, 'hosts') ?? node)),
+    );
   // A file of tasks that is broken counts as code that we cannot read.
   if (kind === 'file' && checkTasks(step).length > 0) lists.push([...unreadCode, wordOfPath(path)]);
   // Includes, `set_fact` and `include_vars` only steer the run, and have no source to render or copy.
@@ -219,6 +223,7 @@ function listSourceWords(step: Step, task: Task): Words {
   if (namesNoFile(module)) return [];
   // An action plugin of the project, or a module with a computed name, may read anything.
   if (isOwnAction(step, module) || isTemplated(module)) return unknownTemplate;
+  // First collect the texts that name a source.
   const args = nodeAt(task.node, 'args');
   const allArguments = [...entries, ...entriesOf(args)];
   // `sourceKey` matches `src`, `template`, `key_file` and the like.
@@ -230,14 +235,14 @@ function listSourceWords(step: Step, task: Task): Words {
   if (args?.kind === 'string') sources.push(args);
   const names = stringsIn(sources);
   if (names.length === 0) return module === 'template' ? unknownTemplate : [];
-  // With other delimiters, any text of the template may be code.
-  const isCode = allArguments.some(({ key }) => key.endsWith('_start_string'));
-  // The words of a source that was found. A folder stands for any file in it.
-  const ofPath = (path: string): Words => {
+  // With `variable_start_string` or the like, any text of the template may be code.
+  const hasOtherDelimiters = allArguments.some(({ key }) => key.endsWith('_start_string'));
+  // `mayRender` says that the module may take its source as a template. A folder stands for any file in it.
+  const wordsOfSource = (path: string): Words => {
     if (!project.files.isFile(path))
       return [folderWord(basename(path)), ...(mayRender(module) ? unknownTemplate : [nearFile])];
     return mayRender(module)
-      ? wordsIn(project).ofTemplate(path, isCode)
+      ? wordsIn(project).ofTemplate(path, hasOtherDelimiters)
       : [wordOfPath(project.files.realPath(path))];
   };
   // A computed name stands for the files that fit it. If the file is rendered, its content counts too, and so the name
@@ -246,7 +251,7 @@ function listSourceWords(step: Step, task: Task): Words {
     if (!mayRender(module)) return names.map((name) => wordOfComputed('near', name));
     const paths =
       module === 'template' && freeForm === undefined ? resolveSources(step) : undefined;
-    return paths?.flatMap(ofPath) ?? unknownTemplate;
+    return paths?.flatMap(wordsOfSource) ?? unknownTemplate;
   }
   // The result is cached for each folder of playbooks and chain of roles, since the same task finds other files in
   // each.
@@ -255,7 +260,7 @@ function listSourceWords(step: Step, task: Task): Words {
     [...new Set(names.flatMap((name) => [name, ...name.split(/\s+/)]))]
       .flatMap((name) => (name === '' ? [] : locateFile(step, name)))
       .filter((path) => project.files.admits(path))
-      .flatMap(ofPath),
+      .flatMap(wordsOfSource),
   );
 }
 
@@ -303,8 +308,8 @@ function listWordsOfYaml(step: Step): Words[] {
   const read = keywordReader(step.run.project);
   const ofLoop = listLoopWords(step);
   if (ofLoop === undefined) return listYamlAround(step).map(read);
-  const isGuard = ({ key, value }: Entry): boolean =>
-    key === 'when' && guardOfKey.test(textOf(value)?.replaceAll(/\s/g, '') ?? '');
-  const withoutGuard = (node: Node): Node => filterEntries(node, (entry) => !isGuard(entry));
+  const isNoGuard = ({ key, value }: Entry): boolean =>
+    key !== 'when' || !guardOfKey.test(textOf(value)?.replaceAll(/\s/g, '') ?? '');
+  const withoutGuard = (node: Node): Node => filterEntries(node, isNoGuard);
   return [ofLoop, ...listYamlAround(step).map(withoutGuard).map(read)];
 }

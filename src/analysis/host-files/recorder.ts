@@ -41,6 +41,10 @@ export interface Recorder extends Pick<FileHost, 'inputs' | 'findLastTemplate'> 
   readonly findOwner: (template: string) => TemplateOwner | undefined;
 }
 
+/**
+ * `parts` gives the stack, parser and name lookup of the evaluator. It is a function because the evaluator is built
+ * from this recorder, and does not exist yet. `effort` counts the reads.
+ */
 export function createRecorder(parts: () => Evaluator['parts'], effort: Effort): Recorder {
   const currentFrame = (): Frame => innermost(parts().stack);
   const inputs: Recorder['inputs'] = () => (currentFrame().inputs ??= []);
@@ -48,6 +52,7 @@ export function createRecorder(parts: () => Evaluator['parts'], effort: Effort):
   const unreadOfUnset = new WeakMap<Input, () => Inputs>();
   // The text and scope of the template that each expression has read last. Undefined if it must stay hidden.
   const lastTemplates = new WeakMap<Frame, readonly [string, TemplateScope] | undefined>();
+  // For the text of each template that was read, the variable that has it.
   const owners = new Map<string, TemplateOwner>();
   const isPasswordName = createPasswordTest();
   return {
@@ -59,9 +64,11 @@ export function createRecorder(parts: () => Evaluator['parts'], effort: Effort):
       inputs().push(describeRead(node, path, scope !== undefined));
       if (scope === undefined || node.kind !== 'string') return;
       // The value is a template, and is remembered for `findLastTemplate` and `findOwner`.
+      // It must stay hidden if it is a secret, has the name of a password, or was set by a task with `no_log`.
       const isHidden = isRedacted(node) || isPasswordName(path) || holdsUnlogged(node);
       lastTemplates.set(currentFrame(), isHidden ? undefined : [node.value, scope]);
-      // Owners are filed under the parsed text, whose line ends may differ. A secret owner is never replaced.
+      // Owners are filed under the parsed text, whose line ends may differ. A text with an `obstacle` cannot be
+      // parsed, and a secret owner is never replaced.
       const parsed = parts().parse(node.value);
       if (parsed.obstacle || owners.get(parsed.template.text)?.isSecret === true) return;
       owners.set(parsed.template.text, {
@@ -95,6 +102,7 @@ export function createRecorder(parts: () => Evaluator['parts'], effort: Effort):
       const missed = inputs().findLast(isMissed) ?? listInputs(inputs()).findLast(isMissed);
       const unread = missed && unreadOfUnset.get(missed)?.();
       if (!unread?.length) return undefined;
+      // If one of those files is encrypted, the value counts as a secret.
       const isSecret = listInputs(unread).some(({ text }) => isVaultText(text));
       inputs().push(unread, isSecret ? [{ kind: 'secret', name, text: '' }] : []);
       return unknownFor(

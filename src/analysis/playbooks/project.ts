@@ -71,7 +71,7 @@ function readProject(allFiles: Files, request: ProjectRequest): Project {
   const inventoryFolders = findSourceFolders(system, request.inventories);
   const root = request.root ?? findRoot(system, inventoryFolders[0] ?? runFolder(system), config);
   const namedPlaybooks = (request.playbooks ?? []).map((path) => resolve(system.cwd, path));
-  // A named playbook outside the project makes its own work tree, or else its folder, readable too.
+  // 1. The folders that may be read. A named playbook outside the project adds its work tree, or else its folder.
   const rootsOfOutsidePlaybooks = namedPlaybooks
     .map((path) => dirname(system.realPath(path)))
     .filter((folder) => !isWithin(root, folder))
@@ -81,10 +81,8 @@ function readProject(allFiles: Files, request: ProjectRequest): Project {
     openPlaybookFolder(allFiles, path, { root, inventoryFolders }),
   );
   const openFolder = (path: string): PlaybookFolder => openRealFolder(system.realPath(path));
-  /**
-   * The folders whose settings say which roles and collections outside the project may be read. `readPlays` adds to
-   * them.
-   */
+  // The folders whose settings, such as `roles_path`, say where installed roles and collections lie. Step 3 adds the
+  // folder of each playbook, so that `files` then admits what is installed for it.
   const playbookFolders = new Set(inventoryFolders.map(openFolder));
   const isInstalledContent = installedContentTest(system, roots);
   const extraVarsFiles = listExtraVars(allFiles).flatMap((vars) =>
@@ -98,6 +96,7 @@ function readProject(allFiles: Files, request: ProjectRequest): Project {
       extraVarsFiles.includes(path) ||
       [...playbookFolders].some((folder) => isInstalledContent(folder, path)),
   );
+  // 2. The playbooks: the named ones, or else those that a search finds.
   const ownFolders = [...inventoryFolders, ...(config.file ? [dirname(config.file.path)] : [])];
   const playbookPaths =
     namedPlaybooks.length > 0 || request.isSearched === false
@@ -108,6 +107,7 @@ function readProject(allFiles: Files, request: ProjectRequest): Project {
           otherFiles: new Set(request.inventoryFiles),
           openFolder,
         }).filter((path) => isWithin(system.realPath(request.within ?? '/'), path));
+  // 3. Their plays. The reader asks for the folder of each playbook that it meets, also of an imported one.
   const withRun = runFolderOpener();
   const readPlays = playReader(files, (path, run) => {
     const folder = withRun(openFolder(dirname(path)), run);

@@ -82,6 +82,7 @@ export function runPlay(loading: Step): void {
       start,
       project.files.note('limit', 'steps', play.node, 'a play has too many tasks to follow'),
     );
+  // `until` is the time at which a play or role ends.
   start.until = walk.addStep(start, start.scope, { kind: 'end' }).time;
 }
 
@@ -165,26 +166,37 @@ function enterBlocks(outer: Scope, { blocks, parts }: Task, scopes: Map<Node, Sc
  * here, and a second walk (`listSteps`) goes through its tasks if a question needs them.
  */
 function enterFile(walk: Walk, parent: Step, scope: Scope, path: string): void {
+  // `mayEnter` ends a cycle of files that include each other.
   if (walk.isFull() || !mayEnter({ ...parent, scope }, path)) return;
   // The file and those that it includes, if none of them changes anything. Undefined if it cannot be postponed.
   const quietPaths = listQuietFiles(parent.run.interpreter, path, parent.use?.role.path);
-  const runFile = (inner: Walk): void => {
-    const { root, gap } = parseTasks(step, path);
-    // A postponed file is parsed apart from the run, and adds no gap to it.
-    if (quietPaths === undefined) noteGap(step, gap);
-    if (root !== undefined) runTasks(inner, step, scope, readTasks(root));
-  };
-  // A postponed file changes nothing, so all its steps have one time.
-  const listSteps = once(() => {
-    const steps: Step[] = [];
-    runFile(createWalk(steps, () => step.time, step));
-    return steps;
-  });
-  const step = walk.addStep(parent, scope, {
+  const step: Step = walk.addStep(parent, scope, {
     path,
-    postponed: quietPaths && { paths: quietPaths, listSteps },
+    postponed: quietPaths && {
+      paths: quietPaths,
+      listSteps: once(() => walkPostponed(step, path)),
+    },
   });
-  if (quietPaths === undefined) runFile(walk);
+  if (quietPaths === undefined) runFile(walk, step, path);
+}
+
+/** The steps of a postponed file, from a walk of their own. The file changes nothing, so they all have one time. */
+function walkPostponed(start: Step, path: string): readonly Step[] {
+  const steps: Step[] = [];
+  runFile(
+    createWalk(steps, () => start.time, start),
+    start,
+    path,
+  );
+  return steps;
+}
+
+/** Parses a file, and walks through its tasks. `start` is the step of the file itself. */
+function runFile(walk: Walk, start: Step, path: string): void {
+  const { root, gap } = parseTasks(start, path);
+  // A postponed file is parsed apart from the run, and adds no gap to it.
+  if (!start.postponed) noteGap(start, gap);
+  if (root !== undefined) runTasks(walk, start, start.scope, readTasks(root));
 }
 
 /** The tasks of an encrypted file are not followed even with the password, since any name in them may be a secret. */
@@ -244,7 +256,7 @@ function enterRole(walk: Walk, parent: Step, outer: Scope, use: RoleUse): void {
   // Whether each host that enters the includes around the role runs it, and whether all hosts of the play enter those.
   const onlyIncludesDecide = hasOnlyIncludes(run, inherited);
   const isForAllHosts = onlyIncludesDecide && isReachedByAll(inherited);
-  // `yes`, `no` or `may`, and undefined if a limit is hit.
+  // `yes`, `no` or `may`, as in the example above. Undefined if a limit is hit, for which `noteCut` may add a gap.
   const runsTasksHere = walk.isFull() ? undefined : walk.runsAgain(parent, use, isForAllHosts);
   if (runsTasksHere === undefined) {
     noteCut(
@@ -256,12 +268,14 @@ function enterRole(walk: Walk, parent: Step, outer: Scope, use: RoleUse): void {
   const { entries: dependencies, gaps, taskFiles } = linksOf(project, play, use);
   const fields = { kind: 'role', node: use.node, use, parents, taskFiles } as const;
   const scope = roleScope({ ...parent, ...fields }, inherited);
-  // The start of the role, as the parent of its dependencies. It is not appended, since these come before the role.
+  // The dependencies come before the role, but need its start as their parent. So `entry` is a copy of that start which
+  // is never appended. The real one is `step` below.
   const entry: Step = { ...parent, ...fields, scope, parent, task: undefined, path: undefined };
 
   // Each dependency is judged on its own, even if this role is skipped.
   enterRoles(walk, entry, dependencies, noteLoadingGaps(entry, gaps));
   if (runsTasksHere === 'no') {
+    // `noteRepeat` records the role for the list of skipped ones. Without a scope, it says that every host skips it.
     const skipped = { ...entry, time: walk.now() };
     walk.handlers().add(skipped);
     noteRepeat(skipped, undefined);

@@ -121,35 +121,40 @@ function listCandidates(
 ): readonly Candidate[] {
   const { project, keep } = run.interpreter;
   // `cache` is an empty object that all plays share for this name and file. It only serves as the owner under which
-  // `keep` stores the results of `listInFiles` and `mayRead`. `keyOfFiles` is equal for the steps that have the same
-  // templates and variables files.
+  // `keep` stores the results of the next two functions.
   const cache = keep(project, `reads ${name} ${only?.path ?? ''}`, () => ({}));
-  const listInFiles = (step: Step): readonly Span[] =>
+  // `keyOfFiles` is equal for the steps that have the same templates and variables files.
+  const listReadsInFiles = (step: Step): readonly Span[] =>
     keep(cache, keyOfFiles(step), () => readsInTemplatesAndVars(project, step, name, only));
-  const textMayRead = only ? (text: string) => text === only.text : mayReadByName(name);
-  const mayRead = (source: Source): boolean => keep(cache, source, () => textMayRead(source.text));
+  const isWorthParsing = (source: Source): boolean =>
+    keep(cache, source, () =>
+      only ? source.text === only.text : mayReadByName(name)(source.text),
+    );
   const steps = listSteps(
     run.steps,
     (source, step) =>
-      mayRead(source) || (listInFiles(step).length > 0 && source.text.includes('template')),
+      isWorthParsing(source) ||
+      (listReadsInFiles(step).length > 0 && source.text.includes('template')),
   );
+  const candidates: Candidate[] = [];
   // The latest step with a read in its own text. It stands for the following tasks that see the same variables.
   let lastReader: Step | undefined;
-  return steps.flatMap((step): readonly Candidate[] => {
+  for (const step of steps) {
     const { kind, task, node } = step;
     // The start of a file and the end of the play read nothing.
-    if (kind === 'file' || kind === 'end') return [];
-    if (only === undefined && lastReader !== undefined && seesTheSame(step, lastReader)) return [];
-    const inFiles = task === undefined || task.action === 'template' ? listInFiles(step) : [];
-    const textMayHaveReads = kind === 'play' || (task !== undefined && mayRead(node.source));
-    const spans = textMayHaveReads ? listReadsInText(step, name) : [];
+    if (kind === 'file' || kind === 'end') continue;
+    if (only === undefined && lastReader !== undefined && seesTheSame(step, lastReader)) continue;
+    // Templates and variables files are read by `template` tasks, or else by the start of their role or play.
+    const inFiles = task === undefined || task.action === 'template' ? listReadsInFiles(step) : [];
+    const isTaskToSearch = task !== undefined && isWorthParsing(node.source);
+    const spans = kind === 'play' || isTaskToSearch ? listReadsInText(step, name) : [];
     if (spans.length > 0) lastReader = step;
-    const hasComputedRead =
-      textMayHaveReads && task !== undefined && listUnnamedReads(node).length > 0;
-    return spans.length + inFiles.length > 0 || hasComputedRead
-      ? splitLoading({ step, spans, inFiles })
-      : [];
-  });
+    // A read such as `lookup('vars', item)` may turn out to be one of this variable.
+    const hasComputedRead = isTaskToSearch && listUnnamedReads(node).length > 0;
+    if (spans.length + inFiles.length > 0 || hasComputedRead)
+      candidates.push(...splitLoading({ step, spans, inFiles }));
+  }
+  return candidates;
 }
 
 /**

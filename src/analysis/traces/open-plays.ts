@@ -116,10 +116,13 @@ export function openPlays(
 interface Runs {
   readonly interpreter: Interpreter;
   readonly byPlay: ReadonlyMap<Play, readonly PlannedPlay[]>;
-  /** In the order of the plays in the project, unless the user has named the playbooks. */
-  readonly all: readonly PlannedPlay[];
-  /** In the order of their runs. */
+  /** In the order in which they run. */
   readonly planned: readonly PlannedPlay[];
+  /**
+   * The same as `listPlanned` gives them: in the order of `project.plays`, with the places of each play together. If
+   * the user has named the playbooks (`isNamed`), they keep the order in which they run.
+   */
+  readonly all: readonly PlannedPlay[];
 }
 
 function planRuns(interpreter: Interpreter): Runs {
@@ -144,16 +147,17 @@ export function createPlays(
   resolved: ResolvedInventory,
   isShared?: boolean,
 ): Plays {
+  // Gives the hosts the `group_vars` and `host_vars` that a play in some folder sees.
   const folders = openFolderViews(inventory, resolved);
-  const open = (takesVisible: boolean, flags?: RunFlags): Runs => {
+  // There are two kinds of interpreters. The cautious one allows for files that cannot be read, and gives most answers.
+  // With `takesVisible`, an interpreter ignores such files, and there is one for each command line (`flags`).
+  const openRuns = (takesVisible: boolean, flags?: RunFlags): Runs => {
     const hosts = openHosts(inventory, folders, takesVisible);
     const settings = inventory.readSettings(undefined);
     return planRuns(openInterpreter(project, { hosts, settings, isShared, takesVisible, flags }));
   };
-  // The usual interpreter allows for files that cannot be read.
-  let usualRuns: Runs | undefined;
-  const runs = (): Runs => (usualRuns ??= open(false));
-  // Those of `takeVisible` ignore such files. There is one for each command line.
+  let cautiousRuns: Runs | undefined;
+  const runs = (): Runs => (cautiousRuns ??= openRuns(false));
   const visibleRuns = new Map<RunFlags | undefined, Runs>();
   const plays: Plays = {
     project,
@@ -162,13 +166,14 @@ export function createPlays(
     nameInAnsible: (key) => variableName(key, resolved.inventory.ansible),
     listGroups: (host) => runs().interpreter.hosts.listGroups(host),
     listPlanned: (play) => (play ? (runs().byPlay.get(play) ?? []) : runs().all),
-    takeVisible: (flags) => memo(visibleRuns, flags, () => open(true, flags)),
+    takeVisible: (flags) => memo(visibleRuns, flags, () => openRuns(true, flags)),
     // `keep(owner, key, compute)` is a cache that ends with the interpreter, and so with each decryption.
     listStarts: (host) =>
       runs().interpreter.keep(plays, host, () =>
         listApplying(runs().all, host).map((planned) => startOf(planned.run(), host)),
       ),
     appliesTo: (play, host) => appliesInAll(plays.listPlanned(play), host),
+    // The name of a joined group may be computed, so `fits` says whether it may be `group`.
     mayJoin: (play, host, group) =>
       plays
         .listPlanned(play)
@@ -196,7 +201,7 @@ export function createPlays(
         ];
         if (!attempts.includes(true)) return result;
         // A file was decrypted, so the plays must be followed again.
-        usualRuns = undefined;
+        cautiousRuns = undefined;
         visibleRuns.clear();
       }
     },
@@ -204,6 +209,7 @@ export function createPlays(
   return plays;
 }
 
+/** `planned.open()` gives the start of a play, which knows its hosts. Only `planned.run()` follows its tasks. */
 export function appliesTo(planned: PlannedPlay, host: string): Verdict {
   return planned.open().run.appliesTo(host);
 }

@@ -27,13 +27,19 @@ import { listAllLayers } from '../plays/read.js';
  * are not followed.
  */
 export function listScopes(planned: PlannedPlay): readonly Step[] {
+  // The start of the play, before anything in it has run.
   const opening = openingOf(planned);
   const { project, keep } = opening.run.interpreter;
   return keep(opening, listScopes, () =>
     contentsOf(project, planned.play).scopes.map((scope): Step => {
-      const step: Step = { ...opening, ...scope, kind: 'role' };
+      // The tasks outside roles have no `use`, and get the start of the play. For a role, that start is copied with the
+      // `use`, `parents` and `taskFiles` of the role. `roleScope` then gives the copy the variables of that role.
+      const roleStart: Step = { ...opening, ...scope, kind: 'role' };
       return scope.use
-        ? { ...step, scope: roleScope(step, { ...opening.scope, params: listIncludeVars(scope) }) }
+        ? {
+            ...roleStart,
+            scope: roleScope(roleStart, { ...opening.scope, params: listIncludeVars(scope) }),
+          }
         : opening;
     }),
   );

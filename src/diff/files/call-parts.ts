@@ -124,11 +124,57 @@ export interface PartChange extends Both<Argument | undefined> {
  * difference.
  */
 export function listChangedParts(digests: Digests, calls: Both<Call>): readonly PartChange[] {
+  const isSameLeaf = createLeafTest(digests, calls);
+  const compareAll = (part: 'args' | 'keywords', isKeyword: boolean): readonly PartChange[] =>
+    narrowDown(digests, isSameLeaf, {
+      ...mapBoth(calls, (call): Argument => ({ kind: 'map', entries: partsOfCall(call)[part] })),
+      keys: [],
+      isKeyword,
+    });
+  return [...compareAll('args', false), ...compareAll('keywords', true)];
+}
+
+/** Narrows a pair of values down to the deepest parts that differ. The result is empty if the values are equal. */
+function narrowDown(
+  digests: Digests,
+  isSameLeaf: LeafTest,
+  change: PartChange,
+): readonly PartChange[] {
+  const { old, new: current, keys } = change;
+  if (old?.kind === 'map' && current?.kind === 'map')
+    return pairByKey({ old: old.entries, new: current.entries }).flatMap(([key, parts]) =>
+      narrowDown(digests, isSameLeaf, { ...change, ...parts, keys: [...keys, key] }),
+    );
+  if (old?.kind === 'list' && current?.kind === 'list') {
+    // Equal items are paired first, and the rest in their order with items of the same kind.
+    const pairs = pairBy({ old: old.items, new: current.items }, [
+      (item) => digestArgument(digests, item),
+      ({ kind }) => kind,
+    ]);
+    const changes = pairs.flatMap((pair) =>
+      narrowDown(digests, isSameLeaf, { ...change, ...pair }),
+    );
+    // The pairs have the order of the new list, so their old items are out of place if the order has changed.
+    const isOnlyReordered =
+      changes.length === 0 && pairs.some((pair, index) => pair.old !== old.items[index]);
+    return isOnlyReordered ? [change] : changes;
+  }
+  const isSame =
+    old?.kind === 'leaf' &&
+    current?.kind === 'leaf' &&
+    isSameLeaf({ old: old.segments, new: current.segments }, change);
+  return isSame ? [] : [change];
+}
+
+/** Whether two scalars mean the same to Ansible. `place` says under which argument or keyword they stand. */
+type LeafTest = (leaves: Both<readonly Segment[]>, place: PartChange) => boolean;
+
+function createLeafTest(digests: Digests, calls: Both<Call>): LeafTest {
   // A task such as `user: name=ann uid=1000` has no map below the name of its module.
   const usesKeyValueSyntax = [calls.old, calls.new].some(
     ({ step: { task } }) => task && findModule(task.node)?.value.kind !== 'map',
   );
-  const isSameLeaf = (leaves: Both<readonly Segment[]>, change: PartChange): boolean => {
+  return (leaves, place) => {
     const texts = mapBoth(leaves, digests.ofSegments);
     const types = [leaves.old, leaves.new].map(typeOfLeaf);
     if (types[0] === types[1]) return texts.old === texts.new;
@@ -136,43 +182,12 @@ export function listChangedParts(digests: Digests, calls: Both<Call>): readonly 
     // - `"yes"` equals `true` in an option that takes booleans;
     // - `"5"` equals `5` in a keyword, and if either task is written as `key=value`, where every value is a text.
     const isTextConverted = types.includes('boolean')
-      ? takesBoolean(calls.new, change)
-      : usesKeyValueSyntax || change.isKeyword;
+      ? takesBoolean(calls.new, place)
+      : usesKeyValueSyntax || place.isKeyword;
     return (
       isTextConverted && types.includes('text') && spellingOf(texts.old) === spellingOf(texts.new)
     );
   };
-  const compare = (change: PartChange): readonly PartChange[] => {
-    const { old, new: current, keys } = change;
-    if (old?.kind === 'map' && current?.kind === 'map')
-      return pairByKey({ old: old.entries, new: current.entries }).flatMap(([key, parts]) =>
-        compare({ ...change, ...parts, keys: [...keys, key] }),
-      );
-    if (old?.kind === 'list' && current?.kind === 'list') {
-      // Equal items are paired first, and the rest in their order with items of the same kind.
-      const pairs = pairBy({ old: old.items, new: current.items }, [
-        (item) => digestArgument(digests, item),
-        ({ kind }) => kind,
-      ]);
-      const changes = pairs.flatMap((pair) => compare({ ...change, ...pair }));
-      // The pairs have the order of the new list, so their old items are out of place if the order has changed.
-      const isOnlyReordered =
-        changes.length === 0 && pairs.some((pair, index) => pair.old !== old.items[index]);
-      return isOnlyReordered ? [change] : changes;
-    }
-    const isSame =
-      old?.kind === 'leaf' &&
-      current?.kind === 'leaf' &&
-      isSameLeaf({ old: old.segments, new: current.segments }, change);
-    return isSame ? [] : [change];
-  };
-  return (['args', 'keywords'] as const).flatMap((part) => {
-    const maps = mapBoth(calls, (call): Argument => ({
-      kind: 'map',
-      entries: partsOfCall(call)[part],
-    }));
-    return compare({ ...maps, keys: [], isKeyword: part === 'keywords' });
-  });
 }
 
 /** Whether the keys lead to an option or keyword for which Ansible takes `"yes"` as `true`. */

@@ -5,12 +5,10 @@
  *     new:  db_password: !vault …
  *
  * A side is *exposed* if it lacks a secret that the other side has, because any value that only it has may be that
- * secret in plain text. A secret that has only moved, or got a new value, is on both sides and exposes neither.
+ * secret in plain text, and must be hidden. Here the old side is exposed. A secret that has only moved, or got a new
+ * value, is on both sides and exposes neither.
  *
  * A reference such as `{{ vault_password }}` exposes only the value that it replaces, which `replaced-values.ts` finds.
- *
- * The search lists all that may stand for a secret on each side (`candidatesOf`), keeps what really does
- * (`createSecretTest`), and then looks for each secret on the other side (`hasOwn`).
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import type { Config, Inventory } from '../../inventory/model/inventory.js';
@@ -57,12 +55,14 @@ type Position = Pick<Candidate, 'variable' | 'path'>;
 /** Names of secrets that are kept elsewhere, as in `{{ vault_password }}` or `{{ secrets.token }}`. */
 const externalSecret = /vault|secret/i;
 
+/** What the review must hide: the exposed sides, and the single plain texts that a reference to a secret replaces. */
 type Exposure = Pick<Diff, 'exposedSides' | 'replacedTexts'>;
 
 export const noExposure: Exposure = { exposedSides: [], replacedTexts: [] };
 
 /** `differences` are those of host variables: a host can get a secret that both sides define. */
 export function findExposure(sides: Both<Side>, differences: readonly Difference[]): Exposure {
+  // List all that may stand for a secret, and keep what really does.
   const candidates = mapBoth(sides, candidatesOf);
   const isSecret = createSecretTest(concatBoth(candidates));
   const secrets = mapBoth(candidates, (ofSide) => ofSide.filter(isSecret));
@@ -71,21 +71,24 @@ export function findExposure(sides: Both<Side>, differences: readonly Difference
     collectFromValue(node, { variable: '', path: '' }, inNode);
     return inNode.filter(isSecret);
   });
-  const lockedFiles = mapBoth(sides, listLockedFiles);
+  const unreadVaults = mapBoth(sides, listUnreadVaults);
   // The secrets that the other side must have too, or else be exposed.
   const exposingSecrets = mapBoth(secrets, (ofSide, side) => [
     ...ofSide.filter(exposesWholeSide),
-    ...lockedFiles[side],
+    ...unreadVaults[side],
   ]);
   const hasSecrets = secrets.old.length + secrets.new.length > 0;
+  // A secret without a `word` is the value itself, and no reference.
   const countEncrypted = (node: Node): number =>
     secretsIn(node).filter(({ word }) => word === undefined).length;
+  /** Whether `side` may have in plain text what the other side keeps secret. */
   const isExposed = (side: SideKey): boolean => {
-    // The other side has a secret that this one lacks.
+    // The other side defines a secret that `side` lacks, as in the example at the top.
     if (hasOwn(exposingSecrets[otherOf(side)], exposingSecrets[side])) return true;
     // An edit of an unreadable vault may have moved a plain value of the old side into it.
-    if (side === 'old' && editsVault(lockedFiles)) return true;
-    // A host gets a value with fewer secrets on this side than on the other.
+    if (side === 'old' && editsVault(unreadVaults)) return true;
+    // `side` defines the secret too, but some host gets it only on the other side, as when that host joins a group
+    // whose encrypted `password` beats its plain one.
     return (
       hasSecrets &&
       differences.some((values) => {
@@ -95,13 +98,13 @@ export function findExposure(sides: Both<Side>, differences: readonly Difference
       })
     );
   };
-  const definitions = {
+  const writtenVariables = {
     layers: mapBoth(sides, listLayers),
     countReferences: (node: Node) => secretsIn(node).length,
   };
   return {
     exposedSides: sideKeys.filter(isExposed),
-    replacedTexts: hasSecrets ? findReplacedValues(definitions, differences) : [],
+    replacedTexts: hasSecrets ? findReplacedValues(writtenVariables, differences) : [],
   };
 }
 
@@ -115,7 +118,7 @@ function exposesWholeSide({ word, variable, path }: Candidate): boolean {
 }
 
 /** The encrypted variables files that could not be read. Each counts as one secret. */
-function listLockedFiles({ resolved }: Side): readonly PlacedSecret[] {
+function listUnreadVaults({ resolved }: Side): readonly PlacedSecret[] {
   return listAllFiles(resolved.hosts)
     .filter(({ isEncrypted, unread }) => isEncrypted && unread !== undefined)
     .map(({ kind, owner, vars }) => ({ path: `${kind} ${owner}`, identity: vars.source.text }));

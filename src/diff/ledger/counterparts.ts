@@ -43,38 +43,48 @@ export function openCounterparts(
   const renames = findRenames(variables, evidence);
   const newNames = new Set(renames.values());
   const computedNames = findComputedNames(variables);
-  const applyRenames = (text: string): string =>
-    text.replaceAll(/\w+/g, (word) => renames.get(word) ?? word);
-  // `spell` gives equal texts for values that mean the same, and starts that of a template with `template`. In an old
-  // template, the renamed variables get their new names.
-  const spellAsNew = ({ side }: PlacedUnit, leaf: Leaf): string => {
-    const spelled = spell(leaf);
-    return side === 'old' && spelled.startsWith('template') ? applyRenames(spelled) : spelled;
-  };
-  // The head of a leaf is its scope and its first key, such as `copy dest` or `variable port`. Only leaves with the
-  // same head can be rivals.
-  const headOf = ({ kind, name }: PlacedUnit, { scope, keys }: Leaf): string =>
-    kind === 'variable' ? `${scope} ${name}` : `${scope} ${keys[0] ?? ''}`;
-  const keyOf = (unit: PlacedUnit, leaf: Leaf): string =>
-    JSON.stringify([headOf(unit, leaf), leaf.keys, spellAsNew(unit, leaf)]);
   const leafKeys = mapBoth(
     unitsBySide,
-    (units) => new Set(units.flatMap((unit) => unit.leaves.map((leaf) => keyOf(unit, leaf)))),
+    (units) =>
+      new Set(units.flatMap((unit) => unit.leaves.map((leaf) => keyOfLeaf(unit, leaf, renames)))),
   );
-  const leavesByHead = mapBoth(unitsBySide, (units) => {
-    const leaves = new Map<string, Leaf[]>();
-    for (const unit of units)
-      for (const leaf of unit.leaves) memo(leaves, headOf(unit, leaf), () => []).push(leaf);
-    return leaves;
-  });
+  const leavesByHead = mapBoth(unitsBySide, indexByHead);
   return {
-    survives: (unit, leaf) => leafKeys[otherOf(unit.side)].has(keyOf(unit, leaf)),
+    survives: (unit, leaf) => leafKeys[otherOf(unit.side)].has(keyOfLeaf(unit, leaf, renames)),
     listRivals: (unit, leaf) =>
       findOverlapping(leavesByHead[otherOf(unit.side)].get(headOf(unit, leaf)) ?? [], leaf),
     variables,
     isRenamed: ({ side, name }) =>
       computedNames.has(name) || (side === 'old' ? renames.has(name) : newNames.has(name)),
   };
+}
+
+/**
+ * Equal for a leaf and its survivor on the other side. If `port` is renamed to `http_port`, the old `{{ port }}` has
+ * the key of the new `{{ http_port }}`.
+ */
+function keyOfLeaf(unit: PlacedUnit, leaf: Leaf, renames: ReadonlyMap<string, string>): string {
+  // `spell` gives equal texts for values that mean the same, and starts that of a template with `template`.
+  const spelled = spell(leaf);
+  return JSON.stringify([
+    headOf(unit, leaf),
+    leaf.keys,
+    unit.side === 'old' && spelled.startsWith('template')
+      ? spelled.replaceAll(/\w+/g, (word) => renames.get(word) ?? word)
+      : spelled,
+  ]);
+}
+
+/** The scope and first key of a leaf, such as `copy dest` or `variable port`. Rivals always have the same *head*. */
+function headOf({ kind, name }: PlacedUnit, { scope, keys }: Leaf): string {
+  return `${scope} ${kind === 'variable' ? name : (keys[0] ?? '')}`;
+}
+
+function indexByHead(units: readonly PlacedUnit[]): ReadonlyMap<string, readonly Leaf[]> {
+  const leaves = new Map<string, Leaf[]>();
+  for (const unit of units)
+    for (const leaf of unit.leaves) memo(leaves, headOf(unit, leaf), () => []).push(leaf);
+  return leaves;
 }
 
 /**
@@ -103,7 +113,7 @@ function listParents({ keys }: Leaf): readonly string[] {
 }
 
 /** A text that is equal for variables with the same values. `mask` may take out what is not to count. */
-function spellAll(
+function keyOfValues(
   units: readonly PlacedUnit[] | undefined,
   mask: (text: string) => string = (text) => text,
 ): string {
@@ -125,7 +135,7 @@ function findComputedNames(variables: Counterparts['variables']): ReadonlySet<st
         const [leaf, secondLeaf] = variables[side].get(key)?.flatMap(({ leaves }) => leaves) ?? [];
         if (leaf === undefined || secondLeaf !== undefined) return [];
         const name = textOf(leaf.value);
-        const isSame = spellAll(variables[otherOf(side)].get(name)) === spellAll(definitions);
+        const isSame = keyOfValues(variables[otherOf(side)].get(name)) === keyOfValues(definitions);
         return isSame ? [template, key, name] : [];
       }),
     ),
@@ -156,7 +166,7 @@ function findRenames(
   const mask = (text: string): string =>
     text.replaceAll(/\w+/g, (word) => (unsharedNames.has(word) ? '?' : word));
   const byValue = mapBoth(unsharedBySide, (names, side) =>
-    groupedBy(names, (name) => spellAll(variables[side].get(name), mask)),
+    groupedBy(names, (name) => keyOfValues(variables[side].get(name), mask)),
   );
   const isUnusedNow = (name: string): boolean =>
     projects.new.every((project) => findWrittenUses(project, name).length === 0);

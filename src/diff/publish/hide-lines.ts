@@ -30,9 +30,9 @@ export interface FileSide {
   readonly lines: readonly FileLine[];
   /** The texts of the *inputs*, which are the variables and files that the content has read. */
   readonly read: () => ReadonlySet<string>;
-  /** The lines with code in place of their values, as `outlineOf` gives them. */
+  /** The lines with code in place of their values: `port = {{ port }}` for `port = 80`. */
   readonly outlines: () => ReadonlySet<string>;
-  /** The lines with code in place of their values and holes, as `templateOf` gives them. */
+  /** Like `outlines`, with code in place of the holes too, so that a line stays the same if `port` gets undefined. */
   readonly templates: () => ReadonlySet<string>;
 }
 
@@ -64,27 +64,28 @@ export function createLinePrinter(
   );
   return ({ key, index }) => {
     const fileLine = itemAt(sides[key].lines, index);
-    const other = sides[otherOf(key)];
     const { text: withoutValues, hidden } = hideValues(fileLine, shows[key]);
     // `hideCopies` redacts each copy of a plain text that the change replaces with a secret, or the reverse.
     const text = hideCopies[key](withoutValues);
-    // A line is harmless if its side has no secret in plain text, if it has no word, if the other side has the same
-    // line apart from its values, or if it only lacks an undefined value.
-    const isHarmless =
-      !redactedSides.has(key) ||
-      !/\w/.test(fileLine.text) ||
-      other.outlines().has(outlineOf(fileLine)) ||
-      onlyLacksValue(fileLine, other);
     // `losesSecret` looks for a word such as `1234`, which may be a secret and which the other side does not show.
     const mayBeSecret =
-      !isHarmless &&
+      redactedSides.has(key) &&
+      hasOwnPlainText(fileLine, sides[otherOf(key)]) &&
       losesSecret(withoutValues.replaceAll(redacted, ''), shownWords[otherOf(key)]());
+    // `noteHidden` lets the review say that it hides lines of this side.
     if (mayBeSecret || text !== withoutValues) noteHidden(key);
     if (mayBeSecret) return { key, text: redacted, hidden };
     // The end of a secret with `isRest` is unclear, so it may hide the rest of a command. A note then says so.
     const hidesRest = fileLine.pieces.some(({ secrets }) => secrets.some(({ isRest }) => isRest));
     return { key, text: hidesRest ? text + restNote : text, hidden };
   };
+}
+
+/** False if a line has no word, or differs from a line of the other side only in its values, defined or not. */
+function hasOwnPlainText(line: FileLine, other: FileSide): boolean {
+  return (
+    /\w/.test(line.text) && !other.outlines().has(outlineOf(line)) && !onlyLacksValue(line, other)
+  );
 }
 
 /** A line without its secrets, and with the code in place of each value that may not be shown. */

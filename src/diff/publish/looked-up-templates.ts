@@ -118,6 +118,7 @@ function openBlock(
   if (segment.kind === 'value' && !readsText(segment.inputs)) return undefined;
   // Only the direct inputs are searched, and not the nested lists, which have no `kind`. A block is in a nested list if
   // its name was set again, as by `{% set body = body | b64encode %}`, and its lines are then not what is printed.
+  // A `set` block has the name of its variable, and a `filter` block has the name `filter block`.
   const block = segment.inputs
     .filter((input) => 'kind' in input)
     .find(({ kind, name }) => kind === 'rendered' && name.split(' ')[0] === blockName);

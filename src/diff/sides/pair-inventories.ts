@@ -95,6 +95,7 @@ export async function pairInventories(
   // The files and folders to search, as the user wrote them.
   const searchedPaths =
     files.length + paths.length === 0 ? [system.project ?? '.'] : [...files, ...paths];
+  // First find the repository and the two revisions. `true` says that no word is to be taken for a path.
   const comparison = comparisonOf(system, revisions, true);
   const chosenRepository = await chooseRepository(machine, {
     ...play,
@@ -118,6 +119,7 @@ export async function pairInventories(
   // A *snapshot* gives the files of one side, from a revision or from the working tree.
   const snapshots = await openSnapshots(machine, repository, range.value);
   if (!snapshots.ok) return snapshots;
+  // Then search each side for inventories.
   const search = {
     operands: resolveSources(system, searchedPaths).map((path) => followFolders(system, path)),
     // The first `flagCount` operands are the values of `-i`.
@@ -175,6 +177,7 @@ function pairFolders(
     mapBoth(roots, (cwd) => ({ cwd })),
   ).map((pair) => ({
     ...pair,
+    // So far a side is named after its folder. It now gets the path of its inventory (`target`), as in `v1/prod/hosts`.
     ...mapBoth(pair, (origin, key) => ({
       ...origin,
       name: areProjects

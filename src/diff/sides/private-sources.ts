@@ -25,6 +25,7 @@ import { overlay, type System } from '../../base/platform/system.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { listTypedDependencies } from '../../analysis/discover/typed-dependencies.js';
 import { mapBoth, type Both } from '../model/both.js';
+import { unite } from '../model/lists.js';
 import { readThrough, joinNames } from './mixed-files.js';
 import {
   dropMissingSources,
@@ -60,6 +61,7 @@ export function withPrivateSources<Sides extends Origins>(
     );
   const listPrivate = (candidate: Environment | undefined): readonly string[] =>
     candidate?.sources.flatMap((source) => listPrivatePaths(scope, origins, source, areRead)) ?? [];
+  // First collect the private sources: those that the sides name, and those that this machine names.
   const sideEnvironments = [origins.new.environment, origins.old.environment];
   const privateOnSides = sideEnvironments.flatMap(listPrivate);
   // If the sides have an inventory of their own, and none of its sources is private, they stay as they are. An ignored
@@ -68,16 +70,16 @@ export function withPrivateSources<Sides extends Origins>(
   const privateOnDisk = listPrivate(diskEnvironment);
   const paths = [...new Set([...privateOnDisk, ...privateOnSides])];
   if (paths.length === 0) return undefined;
-  const isPrivate = (path: string): boolean => paths.some((source) => isWithin(source, path));
   // The inventories in this tool's own format, which may read further files.
-  const typedInventories = [diskEnvironment, ...sideEnvironments].flatMap(
+  const typedInventories = unite(
+    [diskEnvironment, ...sideEnvironments],
     (each) => each?.typed ?? [],
   );
   // For `prod/hosts`, the parts are that file, `prod/group_vars` and `prod/host_vars`. Each side then gets a view of
   // its files in which the private ones among these are added from the disk, or hidden.
-  const parts = listParts(files, paths, [...new Set(typedInventories)]);
+  const parts = listParts(files, paths, typedInventories);
   const sides = mapBoth(origins, (origin): SideOrigin => {
-    // A side without a `tree` reads the whole disk.
+    // The `tree` of a side is its view of the files. A side without one reads the whole disk.
     const original = origin.tree ?? { system: files.system, withUntracked: files.system };
     const changeView = areRead ? addPrivate : withhold;
     const tree = { ...original, system: changeView(original.system, scope, parts) };
@@ -90,7 +92,9 @@ export function withPrivateSources<Sides extends Origins>(
       environment: usedEnvironment && {
         ...usedEnvironment,
         // A typed inventory that is withheld must not be opened.
-        typed: usedEnvironment.typed.filter((path) => areRead || !isPrivate(path)),
+        typed: usedEnvironment.typed.filter(
+          (path) => areRead || !paths.some((source) => isWithin(source, path)),
+        ),
       },
       privateSources: { paths, areRead },
     };
@@ -188,26 +192,24 @@ function addPrivate(
   { disk, isIgnored, isForeign }: GitScope,
   { paths }: PrivateParts,
 ): System {
-  // A path is a part if it is or lies in one of `paths`. It holds a part if it is a folder on the way to one.
-  const isPart = (path: string): boolean => paths.some((part) => isWithin(part, path));
-  const holdsPart = (path: string): boolean => paths.some((part) => isWithin(path, part));
+  // Whether a path lies in a part, or is a folder on the way to one.
+  const touchesPart = (path: string): boolean =>
+    paths.some((part) => isWithin(part, path) || isWithin(path, part));
   const isKeptOut = (path: string): boolean => isIgnored(path) || isForeign(path);
   // Whether a path, the target of its link or an entry directly inside it is kept out of Git.
-  const hasPrivate = (path: string): boolean =>
+  const leadsToPrivate = (path: string): boolean =>
     [path, disk.realPath(path)].some(isKeptOut) ||
     (disk.listFolder(path) ?? []).some((name) => isKeptOut(path + sep + name));
-  // A path comes from the disk if the side lacks it, and it is private or leads to something private.
-  const isAdded = (path: string): boolean =>
-    (isPart(path) || holdsPart(path)) && side.kindOf(path) === undefined && hasPrivate(path);
-  const pick = (path: string): System => (isAdded(path) ? disk : side);
+  const comesFromDisk = (path: string): boolean =>
+    touchesPart(path) && side.kindOf(path) === undefined && leadsToPrivate(path);
   return overlay(side, {
-    ...readThrough(pick),
+    ...readThrough((path) => (comesFromDisk(path) ? disk : side)),
     listFolder(folder) {
       const names = side.listFolder(folder);
-      const onDisk = isPart(folder) || holdsPart(folder) ? disk.listFolder(folder) : undefined;
-      const added = onDisk?.filter((name) => isAdded(folder + sep + name));
+      const onDisk = touchesPart(folder) ? disk.listFolder(folder) : undefined;
+      const added = onDisk?.filter((name) => comesFromDisk(folder + sep + name));
       // A folder that only the disk has exists even if none of its entries is added.
-      return joinNames(names, added) ?? (onDisk && isAdded(folder) ? [] : undefined);
+      return joinNames(names, added) ?? (onDisk && comesFromDisk(folder) ? [] : undefined);
     },
   });
 }

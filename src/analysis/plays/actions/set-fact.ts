@@ -51,10 +51,9 @@ export function setFact(step: TaskStep): void {
 
 /** Sets each key to the result of its value. The keys and the values may be templates. */
 function setFacts(step: TaskStep, entries: readonly Entry[]): void {
-  const { keep } = step.run.interpreter;
   // An earlier step may see this write too, as in the next iteration of a looped include. Evaluating the task for that
   // step could need the step's own result, so it gets these layers, which are guessed from the text alone.
-  const guesses = keep(step.node, setFacts, () =>
+  const guesses = step.run.interpreter.keep(step.node, setFacts, () =>
     entries.map((entry) => guessLayer(step, 'set_fact', entry)),
   );
   const write = toWrite(step, (host) => assignAll(step, host, entries), guesses);
@@ -88,11 +87,14 @@ interface Assignment {
   readonly value: Value;
 }
 
+/** An assignment, with the conditions for it that only a run decides. */
 type Fact = Assignment & { readonly doubts: readonly Condition[] };
 
 /**
- * What the task sets for a host after all iterations of its loop. Each iteration sees what the earlier ones have set, even
- * if a parameter outranks facts.
+ * What the task sets for a host after all iterations of its loop. Each iteration sees what the earlier ones have set,
+ * even if a parameter outranks facts. With `all: []` before it, this task sets `all` to `[a]`, and then to `[a, b]`:
+ *
+ *     - {set_fact: {all: "{{ all + [item] }}"}, loop: [a, b]}
  */
 function assignAll(
   step: TaskStep,
@@ -100,13 +102,8 @@ function assignAll(
   entries: readonly Entry[],
 ): readonly Effect<PlayLayer>[] {
   const variablesBefore = variablesAt({ step, host });
+  // What the iterations so far have set, by name.
   const facts = new Map<string, Fact>();
-  // Reads what the earlier iterations have set. If they may have been skipped, the value from before is possible too.
-  const readEarlier = (name: string): Value | undefined => {
-    const fact = facts.get(name);
-    if (fact?.doubts.includes(ownDoubt) !== true) return fact?.value;
-    return oneOf([fact.value, variablesBefore.read(name)], fact.entry);
-  };
   const iterations = listIterations(step, variablesBefore);
   // `anyItem` marks a loop whose items are not known. If it is over a map, its possible entries can often be listed.
   const possibleIterations = iterations[0]?.anyItem && listPossibleIterations(step, host);
@@ -114,13 +111,16 @@ function assignAll(
     const readItem = overlayOf(iteration);
     // The variables that beat all others in this iteration: its item, and what the earlier iterations have set.
     const overlay = (name: string): Value | undefined => {
-      const mayBeSet = (key: string): boolean => mayBe(key, name);
-      // The value is unknown if an unknown number of iterations, or one with an unknown name, may have set it.
-      const mayHaveChanged = iteration.anyItem
-        ? entries.some(({ key }) => mayBeSet(key))
-        : [...facts.keys()].some((key) => isTemplated(key) && mayBeSet(key));
+      // An unknown number of iterations may have set any key. Otherwise only the names that stay templates are unsure.
+      const unsureNames = iteration.anyItem
+        ? entries.map(({ key }) => key)
+        : [...facts.keys()].filter(isTemplated);
+      const mayHaveChanged = unsureNames.some((key) => mayBe(key, name));
       return (
-        readItem?.(name) ?? (mayHaveChanged ? unknownValue('order', step.node) : readEarlier(name))
+        readItem?.(name) ??
+        (mayHaveChanged
+          ? unknownValue('order', step.node)
+          : readFact(facts.get(name), variablesBefore))
       );
     };
     const doubts = findDoubtsIn(step, host, iteration, overlay);
@@ -137,6 +137,12 @@ function assignAll(
     change: toLayer(step, 'set_fact', fact),
     doubts: fact.doubts,
   }));
+}
+
+/** The value that an earlier iteration has set. If that may have been skipped, the former value is possible too. */
+function readFact(fact: Fact | undefined, variablesBefore: Variables): Value | undefined {
+  if (fact?.doubts.includes(ownDoubt) !== true) return fact?.value;
+  return oneOf([fact.value, variablesBefore.read(fact.name)], fact.entry);
 }
 
 /**

@@ -36,25 +36,25 @@ export function createCauseFinder({
     const call = latestOf(calls);
     // What the two calls read differently, or all that the call reads if only one side makes it.
     const readNames = listDifferingReads(call)(calls.old ?? call);
-    // A call on only one side usually means that the task starts or stops running. But if it has a `fellow`, the other
-    // side runs the same task for other items of its loop. If such a call reads an edit, then only its item has
-    // changed.
-    const startsOrStops =
-      !isOnBothSides(calls) && !(fellow && reachingEdits.some(({ name }) => readNames.has(name)));
-    // Whether the task starts or stops because the task itself is edited, or its host now runs other tasks altogether.
-    const comesWithEdit =
-      startsOrStops &&
-      !fellow &&
-      reachingEdits.some(({ kind }) => kind === 'task' || kind === 'host');
-    const isCause = ({ kind, name }: Origin): boolean => {
-      if (kind !== 'variable')
-        return pathsByName.get(name)?.some((path) => readNames.has(path)) === true;
-      // The defaults of a role come and go with its tasks, so only variables of the inventory count as causes here.
-      if (comesWithEdit) return readNames.has(name) && inventoryVariables.has(name);
-      // A variable may start or stop a task through a condition, which leaves no trace in the call.
-      return startsOrStops || readNames.has(name);
-    };
-    return unite(reachingEdits.filter(isCause), ({ name }) => name);
+    const isRead = (name: string): boolean => readNames.has(name);
+    /** A changed file is a cause if the call reads it. Which variables are causes depends on the cases below. */
+    const nameCauses = (isVariableCause: (name: string) => boolean): readonly string[] =>
+      unite(
+        reachingEdits.filter(({ kind, name }) =>
+          kind === 'variable' ? isVariableCause(name) : pathsByName.get(name)?.some(isRead),
+        ),
+        ({ name }) => name,
+      );
+    // The task runs on both sides, or only an item of its loop has changed. A `fellow` is a call that the other side
+    // makes at the same task, for another item.
+    if (isOnBothSides(calls) || (fellow && reachingEdits.some(({ name }) => isRead(name))))
+      return nameCauses(isRead);
+    // The task starts or stops because it is edited itself, or because its host now runs other tasks altogether. The
+    // defaults of a role come and go with its tasks, so only variables of the inventory count.
+    if (!fellow && reachingEdits.some(({ kind }) => kind === 'task' || kind === 'host'))
+      return nameCauses((name) => isRead(name) && inventoryVariables.has(name));
+    // Otherwise any variable may have started or stopped the task through a condition, which the call does not show.
+    return nameCauses(() => true);
   };
 }
 

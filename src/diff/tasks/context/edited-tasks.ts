@@ -26,42 +26,45 @@ import { pairEqualGroups } from '../../inventory/pair-lists.js';
  * side, both in the step's own file and in all edited files together. The second count rules out a move between files.
  */
 export function createEditTest(sides: Both<PlaySide>, { files }: Edits): CallComparer['isEdited'] {
-  /** Returns a lazy index of the tasks, blocks and plays in some files, grouped by their text. */
-  const indexTexts = (
-    indexedFiles: Edits['files'],
-  ): (() => Both<ReadonlyMap<string, readonly Node[]>>) =>
-    once(() =>
-      mapBoth(sides, (side, key) => {
-        const roots = indexedFiles
-          .filter(
-            ({ paths, kind }) =>
-              kind === 'tasks' || (kind !== 'variables' && /\.ya?ml$/.test(paths[key])),
-          )
-          .flatMap(({ paths }) => parseOn(side, paths[key]) ?? []);
-        // A task, block or play is a map that is not the value of a key, and so has no `entry`.
-        const maps = collectFromNodes(roots, (node, entry) =>
-          node.kind === 'map' && !entry ? node : undefined,
-        );
-        return groupedBy(maps, keyOfValue);
-      }),
-    );
-  const textsInAll = indexTexts(files);
-  const indexesByFile = files.map((file) => ({ paths: file.paths, texts: indexTexts([file]) }));
+  const countInAllFiles = createCounter(sides, files);
+  const counters = files.map((file) => ({
+    paths: file.paths,
+    count: createCounter(sides, [file]),
+  }));
   const testsBySide = mapBoth(sides, (side, key) => {
-    const byPath = new Map(indexesByFile.map(({ paths, texts }) => [paths[key], texts]));
+    const countersByPath = new Map(counters.map(({ paths, count }) => [paths[key], count]));
+    const hasSurplus = (counts: Both<number>): boolean => counts[key] > counts[otherOf(key)];
     return oncePerObject((node: Node): boolean => {
-      // A file without an index is not edited.
-      const textsInFile = byPath.get(realPathOn(side, node.source.path));
+      // A file without a counter is not edited.
+      const countInFile = countersByPath.get(realPathOn(side, node.source.path));
       return (
-        textsInFile !== undefined &&
-        [textsInAll, textsInFile].every((texts) => {
-          const counts = mapBoth(texts(), (byText) => byText.get(keyOfValue(node))?.length ?? 0);
-          return counts[key] > counts[otherOf(key)];
-        })
+        countInFile !== undefined &&
+        hasSurplus(countInAllFiles(node)) &&
+        hasSurplus(countInFile(node))
       );
     });
   });
   return ({ node }, key) => testsBySide[key](node);
+}
+
+/** Returns a function that counts how often each side has the text of a task, block or play in these files. */
+function createCounter(sides: Both<PlaySide>, files: Edits['files']): (node: Node) => Both<number> {
+  const mapsByText = once(() =>
+    mapBoth(sides, (side, key) => {
+      const roots = files
+        .filter(
+          ({ paths, kind }) =>
+            kind === 'tasks' || (kind !== 'variables' && /\.ya?ml$/.test(paths[key])),
+        )
+        .flatMap(({ paths }) => parseOn(side, paths[key]) ?? []);
+      // A task, block or play is a map that is not the value of a key, and so has no `entry`.
+      const maps = collectFromNodes(roots, (node, entry) =>
+        node.kind === 'map' && !entry ? node : undefined,
+      );
+      return groupedBy(maps, keyOfValue);
+    }),
+  );
+  return (node) => mapBoth(mapsByText(), (byText) => byText.get(keyOfValue(node))?.length ?? 0);
 }
 
 /** A key that is mostly equal for the old and the new version of a task: its file, and its name or else its line. */

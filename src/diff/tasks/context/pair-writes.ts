@@ -33,35 +33,14 @@ export function pairChangedWrites(
   compared: CatalogDiff,
   { formerNames }: Edits,
 ): readonly WritePair[] {
-  const { differences, catalogs, reached, digests, work } = compared;
-  const writingDifferences = differences.filter((difference) => {
-    const { host, suspects, switches, hiddenBy } = difference;
-    // A difference does not count if its host is made up, if the call only may differ (`suspects`, `hiddenBy`), or if
-    // it happens only when a run sets a variable (`switches`).
-    const isDefinite = host !== otherHost && !suspects && !switches && !hiddenBy;
-    return isDefinite && listWrites(difference).length > 0;
-  });
+  const { differences, catalogs, reached, digests } = compared;
+  const writingDifferences = differences.filter(certainlyWritesFiles);
   if (writingDifferences.length === 0) return [];
   const paths = new Set(writingDifferences.flatMap(listWrites).map(({ path }) => path));
   const pathsByHost = indexChangedPaths(sides, writingDifferences);
   const newNames = addFormerNames(pathsByHost, formerNames);
   const unfinishedHosts = new Set<string>();
-  const isWorkSpent = work.startStage();
-  /**
-   * `listHostFiles` calls this for each task that the comparison has not evaluated. It is evaluated only if it may
-   * write one of the changed paths of the host, or is delegated and so may write on another host.
-   */
-  const listOthers: Within['listOthers'] = (step, host, evaluate) => {
-    if (!isDelegated(step) && pathsByHost.get(host)?.mayBeWrittenAt(step) !== true) return [];
-    if (isWorkSpent()) {
-      unfinishedHosts.add(host);
-      leaveOut(compared, 'calls', step, host);
-      return [];
-    }
-    const entries = evaluate();
-    for (const entry of entries) if (entry.kind === 'call') work.count(entry, host);
-    return entries;
-  };
+  const listOthers = createOtherTaskEvaluator(compared, pathsByHost, unfinishedHosts);
   const hasPlaybook = createPlaybookTest(sides, compared, writingDifferences);
   // For each side, ask which tasks write the changed paths. `within` narrows that question, and supplies the results of
   // the tasks that are evaluated already (`reached`).
@@ -100,6 +79,41 @@ export function pairChangedWrites(
     areHostsKnown(sides.new) ? pairs : addFormerContents(pairs, digests),
     digests,
   );
+}
+
+/**
+ * A difference does not count if its host is made up, if the call only may differ (`suspects`, `hiddenBy`), or if it
+ * happens only when a run sets a variable (`switches`).
+ */
+function certainlyWritesFiles(difference: Difference): boolean {
+  const { host, suspects, switches, hiddenBy } = difference;
+  return (
+    host !== otherHost && !suspects && !switches && !hiddenBy && listWrites(difference).length > 0
+  );
+}
+
+/**
+ * Returns the function that `listHostFiles` calls for each task that the comparison has not evaluated. The task is
+ * evaluated only if it may write one of the changed paths of the host, or is delegated and so may write on another
+ * host. Once the limit on the work is reached, the host is added to `unfinishedHosts` instead.
+ */
+function createOtherTaskEvaluator(
+  compared: CatalogDiff,
+  pathsByHost: ReadonlyMap<string, ChangedPaths>,
+  unfinishedHosts: Set<string>,
+): Within['listOthers'] {
+  const isWorkSpent = compared.work.startStage();
+  return (step, host, evaluate) => {
+    if (!isDelegated(step) && pathsByHost.get(host)?.mayBeWrittenAt(step) !== true) return [];
+    if (isWorkSpent()) {
+      unfinishedHosts.add(host);
+      leaveOut(compared, 'calls', step, host);
+      return [];
+    }
+    const entries = evaluate();
+    for (const entry of entries) if (entry.kind === 'call') compared.work.count(entry, host);
+    return entries;
+  };
 }
 
 /** Gives the old name of each renamed host the paths of the new one. Returns the new names by the old. */
