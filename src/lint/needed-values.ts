@@ -70,6 +70,18 @@ interface Survivors {
 }
 
 /**
+ * The step in which the entries of one order, its `writers`, set a path to the value `node`. `lowerKind` is the kind of
+ * the value that was there before, if any. The type argument says that the steps carry no data about their layers.
+ */
+type MergeStep = Write<undefined>;
+
+/**
+ * What `fold` calls for each step of the merge. `write` applies a value at this path. `cover` applies a value at a
+ * parent path that hides this one. `drop` is for a value that the merge ignores.
+ */
+type Handlers = Algebra<undefined, Survivors>;
+
+/**
  * Marks the entries that set one variable on one host. `orders` groups them by order, lowest first.
  */
 type MarkValues = (orders: readonly (readonly Entry[])[], host: string) => void;
@@ -82,9 +94,7 @@ export function valueMarker(marks: Marks): MarkValues {
     for (const entry of listSurvivors(losers))
       if (!marks.overriddenBy.has(entry)) marks.overriddenBy.set(entry, { span, host });
   };
-  // `write` applies a value at this path. `cover` applies a value at a parent path that hides this one. `drop` is for a
-  // value that the merge ignores. The type argument `undefined` says that the steps carry no data about their layers.
-  const handlers: Algebra<undefined, Survivors> = {
+  const handlers: Handlers = {
     initial: noSurvivors,
     drop: (lower) => lower,
     write(lower, step) {
@@ -99,7 +109,6 @@ export function valueMarker(marks: Marks): MarkValues {
       }
       // The step merges with the lower value, as a map does, or adds to it.
       if (step.keepsLower) return afterExtending(lower, step);
-      // `lowerKind` is the kind of the value that was there before, if there was one.
       if (step.lowerKind !== undefined) markOverridden(lower, step.writers[0].entry);
       return afterReplacing(lower, step);
     },
@@ -129,7 +138,7 @@ function listSurvivors({ needed, redundant, choice }: Survivors): Entry[] {
  * The entries that set the value in this step of the merge. `duplicates` are those of the same order with an identical
  * value.
  */
-function listWritten({ writers, duplicates }: Write<undefined>): Entry[] {
+function listWritten({ writers, duplicates }: MergeStep): Entry[] {
   return [...writers, ...duplicates].map(({ entry }) => entry);
 }
 
@@ -137,7 +146,7 @@ function listWritten({ writers, duplicates }: Write<undefined>): Entry[] {
  * Whether the step is one entry that replaces the lower value, and is no map. Repeating it higher up would change
  * nothing.
  */
-function isPlainReplacement({ effect, node, writers }: Write<undefined>): boolean {
+function isPlainReplacement({ effect, node, writers }: MergeStep): boolean {
   return effect === 'replace' && node.kind !== 'map' && writers.length === 1;
 }
 
@@ -146,11 +155,12 @@ export function hasKeys({ value }: Entry): boolean {
 }
 
 /** Updates the survivors for a value that adds to the lower one. */
-function afterExtending(lower: Survivors, step: Write<undefined>): Survivors {
+function afterExtending(lower: Survivors, step: MergeStep): Survivors {
   const { node, lowerKind } = step;
   const entries = listWritten(step).filter((entry) => !hasKeys(entry));
   // A map adds nothing at this path, since its keys are judged at their own paths. Nor does an empty list.
   const addsNothing = node.kind === 'map' || (node.kind === 'list' && node.items.length === 0);
+  // On top of a value that is not known yet, even such an entry may matter.
   if (addsNothing && lowerKind !== 'unknown') {
     pushAll(lower.redundant, entries);
     return lower;
@@ -178,7 +188,7 @@ const mergingKinds: readonly (Node['kind'] | undefined)[] = ['map', 'list', 'unk
  * The `effect` of a value is `merge` for a plain map, and `replace` for a scalar or plain list. A marker such as
  * `!replace`, `!append` or `!unset` gives it another.
  */
-function afterReplacing(lower: Survivors, step: Write<undefined>): Survivors {
+function afterReplacing(lower: Survivors, step: MergeStep): Survivors {
   const { node, effect, lowerKind, duplicates } = step;
   const entries = listWritten(step);
   const hasLower = lowerKind !== undefined || lower.blocksLowerMerge;
@@ -212,11 +222,7 @@ function afterReplacing(lower: Survivors, step: Write<undefined>): Survivors {
 }
 
 /** Marks the surviving entries at and below a path. Returns whether the host gets a value there. */
-function markPath(
-  path: Trace<undefined>,
-  marks: Marks,
-  handlers: Algebra<undefined, Survivors>,
-): boolean {
+function markPath(path: Trace<undefined>, marks: Marks, handlers: Handlers): boolean {
   const { needed, redundant, choice, isSet } = fold(path, handlers);
   let hasContent = needed.length > 0 || choice !== undefined;
   for (const child of path.children.values())
@@ -228,6 +234,7 @@ function markPath(
   if (choice === undefined) return isSet;
   const { node, writers, repeaters } = choice;
   for (const entry of repeaters) marks.repeats.add(entry);
+  // Among several equal values, `choose` picks one later. A single value, or one that is not known yet, is needed.
   if (node.kind !== 'unknown' && writers.length + repeaters.length > 1) marks.choices.push(choice);
   else markNeeded(writers, marks);
   return isSet;

@@ -106,23 +106,6 @@ export function findPlaces(
   return places;
 }
 
-/** Which plays use a file, and how. A template outside a role is found only through the tasks that name it. */
-export function findUse(project: Project, path: string): FileUse | undefined {
-  const target = project.files.realPath(path);
-  // The usual case is a file in a role that some play uses, which needs no walk of the project.
-  const inRoles = listScopes(project).filter(
-    ({ use }) => use !== undefined && target.startsWith(use.role.path + sep),
-  );
-  // If roles are nested, the innermost has the file.
-  const [role] = inRoles.map(({ use }) => use?.role.path ?? '').sort((a, b) => b.length - a.length);
-  if (role !== undefined && liesIn({ files: project.files, root: role }, target, ...foldersOfRole))
-    return { users: [...new Set(inRoles.map(({ play }) => play))], kind: 'content', role };
-  const search = (): ReturnType<typeof openFileUses> => openFileUses(project, []);
-  return (
-    findDirectUse(project, target) ?? project.files.all.keep(project, 'file uses', search)(target)
-  );
-}
-
 /** The result while it is being collected. */
 interface Collected extends Places {
   readonly hostsByStep: Map<Step | undefined, ResolvedHost[]>;
@@ -209,7 +192,7 @@ function addPlayPlaces(
     ...listStarts(run, host),
     ...(isSetByTask ? [endOf(run)] : []),
   ]);
-  if (places.hostsByStep.size > 0) return;
+  if (hostsByStep.size > 0) return;
 
   // 3. The hosts with only their inventory, except for a definition, a playbook, `group_vars` and `host_vars`.
   if (definitionKind !== undefined || use?.kind === 'playbook') return;
@@ -220,6 +203,23 @@ function addPlayPlaces(
     users.length === 0 || users.some((play) => plays.appliesTo(play, host.name) !== 'no');
   hostsByStep.set(undefined, shown.hosts.filter(mayUseFile));
   places.reach = 'none';
+}
+
+/** Which plays use a file, and how. A template outside a role is found only through the tasks that name it. */
+export function findUse(project: Project, path: string): FileUse | undefined {
+  const target = project.files.realPath(path);
+  // The usual case is a file in a role that some play uses, which needs no walk of the project.
+  const inRoles = listScopes(project).filter(
+    ({ use }) => use !== undefined && target.startsWith(use.role.path + sep),
+  );
+  // If roles are nested, the innermost has the file.
+  const [role] = inRoles.map(({ use }) => use?.role.path ?? '').sort((a, b) => b.length - a.length);
+  if (role !== undefined && liesIn({ files: project.files, root: role }, target, ...foldersOfRole))
+    return { users: [...new Set(inRoles.map(({ play }) => play))], kind: 'content', role };
+  const search = (): ReturnType<typeof openFileUses> => openFileUses(project, []);
+  return (
+    findDirectUse(project, target) ?? project.files.all.keep(project, 'file uses', search)(target)
+  );
 }
 
 /** Whether a link in `group_vars` or `host_vars` leads to the file. */
@@ -263,18 +263,20 @@ function listReceivingHosts(
 ): readonly ResolvedHost[] {
   const { realPath } = project.files;
   const target = realPath(source.path);
-  const answers = new Map<object, boolean>();
-  const isHere = (span: Span): boolean => realPath(span.source.path) === target;
+  const hasCursorByMap = new Map<object, boolean>();
+  const isInFile = (span: Span): boolean => realPath(span.source.path) === target;
   const hasCursor = ({ value }: Entry): boolean =>
-    isHere(value) &&
+    isInFile(value) &&
     (variable === undefined ||
       isInDefinition(variable, value) ||
       (value.start <= variable.start && variable.start <= value.end));
   // A file in `group_vars` or `host_vars` is one map. In a source of the inventory, the cursor picks the map.
-  const isWhole = findVarsParent(project, source.path) !== undefined;
+  const isVarsFile = findVarsParent(project, source.path) !== undefined;
   return shown.hosts.filter((host) =>
     layersOf(host, shown.inventory).some(({ vars }) =>
-      memo(answers, vars, () => (isWhole ? isHere(vars) : vars.entries.some(hasCursor))),
+      memo(hasCursorByMap, vars, () =>
+        isVarsFile ? isInFile(vars) : vars.entries.some(hasCursor),
+      ),
     ),
   );
 }
@@ -284,11 +286,11 @@ function readerLister(
   source: Source,
   { keys: [name], start, definition }: WrittenVariable,
 ): StepLister {
-  const isHere = (span: Span): boolean =>
+  const counts = (span: Span): boolean =>
     definition !== undefined || (span.start <= start && start < span.end);
   return (run, host) =>
     findReaders(run, host, name, definition ? undefined : source)
-      .filter(({ spans }) => spans.some(isHere))
+      .filter(({ spans }) => spans.some(counts))
       .map(({ step }) => step);
 }
 

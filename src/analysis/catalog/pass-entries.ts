@@ -62,14 +62,17 @@ export function runPass(job: Job, loop: Loop, pass: Pass<Raw>): readonly Entry[]
     return openConditions.when ? skipFor(job, scope, openConditions.when.node, false) : [];
   const loopFailure = failure && describeFailure(job, failure);
   const conditions = [...openConditions, ...describePass(pass, loop.inputs)];
-  // The failure that Ansible meets before it has decided the task's own `when`. A pass with a `doubt` may not happen at
-  // all, as when the items are unknown, so nothing is held against its item.
+  // The pass itself may be in doubt, as when the items are unknown. Nothing is then held against its item.
+  const mayNotHappen = pass.doubt !== undefined;
+  // The failure that Ansible meets before it has decided the task's own `when`.
   const earlyFault =
     findUnknownModule(job.step) ??
     findFailingLoop(job, loop, openConditions) ??
-    (pass.doubt ? undefined : findFaultOfItem(job, scope, openConditions));
+    (mayNotHappen ? undefined : findFaultOfItem(job, scope, openConditions));
   // From ansible-core 2.19 on, a `when` that gives no boolean fails.
-  const nonBoolean = pass.doubt ? undefined : findRefusedCondition(job, scope);
+  const nonBoolean = mayNotHappen ? undefined : findRefusedCondition(job, scope);
+  // A task such as an include gets an entry only for a `when` that is no boolean, or for a certain fault. Its call is
+  // not even made unless a fault is likely.
   const isListedOnlyIfFailing = loop.onlySteers && nonBoolean === undefined;
   if (isListedOnlyIfFailing && !earlyFault && !isWorthTrying(job, pass, conditions)) return [];
   const call = makeCall(job, {

@@ -13,6 +13,7 @@
  */
 import { spellName, type JinjaNode } from '../../formats/jinja/template-files.js';
 import { basename } from 'node:path';
+import { pushAll } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { oncePerObject, once, memo } from '../../base/data/memo.js';
 import type { Node } from '../../formats/yaml/node.js';
@@ -58,26 +59,9 @@ export function folderWord(name: string): string {
   return `folder ${name}`;
 }
 
-/**
- * The words for the folders that a text may name. Anything beside a slash counts, so `cp certs/live .` gives `certs`
- * and `live`. A text that is a single word, such as `conf.d`, counts too.
- */
-function wordsOfFolders(text: string): Words {
-  if (/^[\w.-]+$/.test(text)) return [folderWord(text)];
-  if (!text.includes('/')) return [];
-  const tokens = text.match(/[\w./-]+/g) ?? [];
-  return tokens.flatMap((token) => (token.includes('/') ? token.split('/').map(folderWord) : []));
-}
-
 /** `path` is a real path. */
 export function wordOfPath(path: string): string {
   return `file ${path}`;
-}
-
-/** The paths in the words of the form `file PATH`. */
-function listPaths(words: Words): readonly string[] {
-  const prefix = wordOfPath('');
-  return words.flatMap((word) => (word.startsWith(prefix) ? word.slice(prefix.length) : []));
 }
 
 /** The words of code that we cannot read. It is assumed to read nothing of other hosts, and the output says so. */
@@ -100,42 +84,16 @@ interface WordReader {
 
 /** The functions that list words in a project. They cache their results. */
 export const wordsIn = oncePerObject((project: Project): WordReader => {
-  const { files } = project;
-  const findFilesNamedIn = createFileSearch(project);
   const templates = new Map<string, Words>();
   const ofTemplate: WordReader['ofTemplate'] = (path, isCode = false) =>
-    memo(templates, `${isCode} ${path}`, () =>
-      readTemplate(project, findFilesNamedIn, path, isCode),
-    );
-  /** The words for a file that a text names: its path, and if it may be a template, also what it reads. */
-  const ofNamedFile = (path: string): Words =>
-    liesIn(project, path, 'templates', 'files', 'plugins', 'other') &&
-    files.readIf(path, isTemplated)
-      ? ofTemplate(path)
-      : [wordOfPath(files.realPath(path))];
-  /** The words of one string in the YAML file `from`. */
-  const ofText = (text: string, isCode: boolean, from: string): Words => {
-    const code = isCode ? text : codeIn(text);
-    const hasFileNamed = (name: string): boolean =>
-      findFilesNamedIn(basename(name), from).length > 0;
-    const paths = text.includes('.') ? findFilesNamedIn(text, from) : [];
-    return [
-      ...(code === '' ? [] : wordsOfCode(code, text, formOf(text, isCode), hasFileNamed)),
-      // `lookup('template', …)` renders a file wherever it lies.
-      ...paths.flatMap((path) =>
-        code.includes('template') ? ofTemplate(path) : ofNamedFile(path),
-      ),
-      ...wordsOfComputedNames(text),
-      ...wordsOfFolders(text),
-    ];
-  };
+    memo(templates, `${isCode} ${path}`, () => readTemplate(project, path, isCode));
   /** Makes a cached reader of values, for strings with delimiters or for bare code. */
   const createValueReader = (isCode: boolean): ((node: Node) => Words) =>
     oncePerObject((node: Node) => {
       const texts = stringsIn([node], true);
       // `withSharedHosts` adds the variables of other hosts if an included file may read them through a local name.
       const words = texts.flatMap((text) =>
-        withSharedHosts(ofText(text, isCode, node.source.path)),
+        withSharedHosts(wordsOfString(project, text, isCode, node.source.path)),
       );
       // If `inventory_hostname` is a key of `vars` or the `loop_var`, `hostvars[inventory_hostname]` may be any host.
       const setsHost = !isCode && node.kind === 'map' && texts.includes('inventory_hostname');
@@ -146,37 +104,74 @@ export const wordsIn = oncePerObject((project: Project): WordReader => {
   return {
     ofTemplate,
     ofValue: (node, isCode) => (isCode ? ofBareCode : ofTemplatedValue)(node),
-    listIncluded: (path) => (files.readIf(path, hasInclude) ? listPaths(ofTemplate(path)) : []),
+    listIncluded: (path) =>
+      project.files.readIf(path, hasInclude) ? listPaths(ofTemplate(path)) : [],
   };
 });
 
+/** The paths in the words of the form `file PATH`. */
+function listPaths(words: Words): readonly string[] {
+  const prefix = wordOfPath('');
+  return words.flatMap((word) => (word.startsWith(prefix) ? word.slice(prefix.length) : []));
+}
+
+/** The words of one string in the YAML file `from`, and of the files that it names. */
+function wordsOfString(project: Project, text: string, isCode: boolean, from: string): Words {
+  const code = isCode ? text : codeIn(text);
+  const findFilesNamedIn = fileSearchOf(project);
+  const hasFileNamed = (name: string): boolean => findFilesNamedIn(basename(name), from).length > 0;
+  const paths = text.includes('.') ? findFilesNamedIn(text, from) : [];
+  // A named file may be rendered if it looks like a template. `lookup('template', …)` renders one wherever it lies.
+  const mayBeRendered = (path: string): boolean =>
+    code.includes('template') ||
+    (liesIn(project, path, 'templates', 'files', 'plugins', 'other') &&
+      project.files.readIf(path, isTemplated) !== undefined);
+  return [
+    ...(code === '' ? [] : wordsOfCode(code, text, formOf(text, isCode), hasFileNamed)),
+    ...paths.flatMap((path) =>
+      mayBeRendered(path)
+        ? wordsIn(project).ofTemplate(path)
+        : wordOfPath(project.files.realPath(path)),
+    ),
+    ...wordsOfComputedNames(text),
+    ...wordsOfFolders(text),
+  ];
+}
+
+/**
+ * The words for the folders that a text may name. Anything beside a slash counts, so `cp certs/live .` gives `certs`
+ * and `live`. A text that is a single word, such as `conf.d`, counts too.
+ */
+function wordsOfFolders(text: string): Words {
+  if (/^[\w.-]+$/.test(text)) return [folderWord(text)];
+  if (!text.includes('/')) return [];
+  const tokens = text.match(/[\w./-]+/g) ?? [];
+  return tokens.flatMap((token) => (token.includes('/') ? token.split('/').map(folderWord) : []));
+}
+
 /** The words of a template file and of those that it names. */
-function readTemplate(
-  { files }: Project,
-  findFilesNamedIn: FileSearch,
-  start: string,
-  isCode: boolean,
-): Words {
+function readTemplate(project: Project, start: string, isCode: boolean): Words {
+  const { files } = project;
+  const findFilesNamedIn = fileSearchOf(project);
   const paths = new Set([start]);
-  const words = new Set<string>();
+  const words: string[] = [];
   // Iterating over a set includes the items that are added meanwhile.
   for (const path of paths) {
-    words.add(wordOfPath(files.realPath(path)));
+    words.push(wordOfPath(files.realPath(path)));
     const text = files.readIf(path, isPlainText)?.text;
     if (text === undefined) {
-      for (const word of unreadCode) words.add(word);
+      pushAll(words, unreadCode);
       continue;
     }
     // A first line with `#jinja2:` may set other delimiters.
     const code = isCode || text.startsWith('#jinja2:') ? text : codeIn(text);
     const hasFileNamed = (name: string): boolean =>
       !files.isInstalled(path) && findFilesNamedIn(basename(name), path).length > 0;
-    for (const word of wordsOfCode(code, text, isCode ? undefined : 'file', hasFileNamed))
-      words.add(word);
+    pushAll(words, wordsOfCode(code, text, isCode ? undefined : 'file', hasFileNamed));
     if (readsFiles.test(code))
       for (const included of findFilesNamedIn(code, path)) paths.add(included);
   }
-  return withSharedHosts([...words]);
+  return withSharedHosts([...new Set(words)]);
 }
 
 type FileSearch = (text: string, from: string) => readonly string[];
@@ -186,7 +181,7 @@ type FileSearch = (text: string, from: string) => readonly string[];
  * `from` has a file of such a name, those of other roles are left out, unless the text has a path that leads to other
  * roles.
  */
-function createFileSearch({ files, root }: Project): FileSearch {
+const fileSearchOf = oncePerObject(({ files, root }: Project): FileSearch => {
   const roleOf = (path: string): string => classifyPath({ files, root }, path).role ?? '';
   const byName = once(() =>
     groupedBy(walkProject(files.all, root).files, (path) => basename(path)),
@@ -201,7 +196,7 @@ function createFileSearch({ files, root }: Project): FileSearch {
       // The files outside all roles, whose role is empty, always count.
       return inSameRole ? [...inSameRole, ...(byRole(namesakes).get('') ?? [])] : namesakes;
     });
-}
+});
 
 /** Drops the text around the tags of a template: `port={{ port }};` gives `{{ port }`. */
 function codeIn(text: string): string {

@@ -122,21 +122,23 @@ function joinInChunks(textOf: (segment: Segment) => string): Digests['ofSegments
 function createInputDigest(ofText: Digests['ofText']): Digests['ofInputs'] {
   const digests = new WeakMap<Input | Inputs, string>();
   /** Without an operation, a single part keeps its digest, so that the nesting of lists does not count. */
-  const join = (operation: string, parts: Inputs): string => {
+  const digestOperation = (operation: string, parts: Inputs): string => {
     const partDigests = parts.map(digest).filter(Boolean);
     if (operation === '' && partDigests.length < 2) return partDigests[0] ?? '';
     return ofText(`${operation}(${partDigests.join()})`);
   };
-  const compute = (part: Input | Inputs): string => {
+  const digestAnew = (part: Input | Inputs): string => {
+    // A list of inputs has no `kind`.
     if (!('kind' in part)) {
       const formula = findFormula(part);
-      return formula ? digest(formula) : join('', part);
+      return formula ? digest(formula) : digestOperation('', part);
     }
     // The quote keeps a text apart from an operation.
     if (part.kind !== 'formula') return ofText(`"${part.text}`);
     // A formula with neither an operation nor parts that count is identified by its name.
-    return join(part.text, part.parts ?? []) || (part.name && ofText(part.name));
+    return digestOperation(part.text, part.parts ?? []) || (part.name && ofText(part.name));
   };
+  /** The entry point, to which the two functions above come back for each part. It caches its results. */
   const digest = (part: Input | Inputs): string => {
     const counts =
       'kind' in part ? part.kind === 'decides' || part.kind === 'formula' : part.length > 0;
@@ -144,7 +146,7 @@ function createInputDigest(ofText: Digests['ofText']): Digests['ofInputs'] {
     return memo(digests, part, () => {
       // A list that a template changes is among its own inputs. This provisional digest ends the recursion.
       digests.set(part, 'itself');
-      return compute(part);
+      return digestAnew(part);
     });
   };
   return digest;
@@ -171,17 +173,17 @@ function isKnownCharacter(character = ''): boolean {
  * Whether two results of `ofSegments` differ, whatever their holes are. A hole that both have is the same in both. With
  * the holes X and Y, `X:80` certainly differs from `X:81` and from `Y:81`, but may equal `Y:80`.
  */
-export function certainlyDiffer(...texts: readonly [string, string]): boolean {
-  const [left = [], right = []] = texts.map((text) => Array.from(text));
+export function certainlyDiffer(leftText: string, rightText: string): boolean {
+  const left = Array.from(leftText);
+  const right = Array.from(rightText);
   const shorter = Math.min(left.length, right.length);
   let start = 0;
   while (start < shorter && left[start] === right[start]) start++;
   let end = 0;
   while (end < shorter - start && left.at(-1 - end) === right.at(-1 - end)) end++;
   // What is left between the common start and the common end.
-  const [leftRest = [], rightRest = []] = [left, right].map((characters) =>
-    characters.slice(start, characters.length - end),
-  );
+  const leftRest = left.slice(start, left.length - end);
+  const rightRest = right.slice(start, right.length - end);
   // A hole may be empty, so only a known character is certainly more than nothing.
   if (leftRest.length === 0 || rightRest.length === 0)
     return [...leftRest, ...rightRest].some(isKnownCharacter);

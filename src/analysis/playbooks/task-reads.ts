@@ -15,6 +15,7 @@ import { maskTemplates, parseCode, type JinjaCode } from '../jinja/parse-code.js
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { pushAll } from '../../base/data/arrays.js';
 import { oncePerObject } from '../../base/data/memo.js';
+import type { Span } from '../../base/source/source.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { walkNodes, collectFromNodes } from '../../formats/yaml/walk.js';
@@ -78,13 +79,14 @@ function createCollector(): Collector {
 }
 
 function visitValue({ reads, walked }: Collector, root: Node, tested: Nested | undefined): void {
+  const readTemplate = (value: string, span: Span): void => {
+    pushAll(reads, listReadsOfText({ value, span, form: 'value' }, tested));
+  };
   walkNodes(
     root,
     (node, entry) => {
-      if (entry && holdsTemplate(entry.key))
-        pushAll(reads, listReadsOfText({ value: entry.key, span: entry, form: 'value' }, tested));
-      if (isTemplate(node))
-        pushAll(reads, listReadsOfText({ value: node.value, span: node, form: 'value' }, tested));
+      if (entry && holdsTemplate(entry.key)) readTemplate(entry.key, entry);
+      if (isTemplate(node)) readTemplate(node.value, node);
     },
     walked,
   );

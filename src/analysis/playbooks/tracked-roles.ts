@@ -31,10 +31,11 @@ import { looksLikeRole } from '../../ansible/files/role-folder.js';
 export function guessRole(files: ProjectFiles, name: string, search: RoleSearch): Role | undefined {
   const { system } = files;
   const { folder } = search;
-  // Whether a file of requirements names the role, or its collection: `acme.web` for `acme.web.proxy`.
+  // `acme.web` for `acme.web.proxy`. A file of requirements may name the collection in place of the role.
+  const collection = /^\w+\.\w+(?=\.)/.exec(name)?.[0] ?? name;
   const requiresRole = (path: string): boolean => {
     const required = readRequired(files, path);
-    return required.has(name) || required.has(/^\w+\.\w+(?=\.)/.exec(name)?.[0] ?? name);
+    return required.has(name) || required.has(collection);
   };
   // Most missing roles are listed in the nearest requirements. Looking there first spares the walk of the project.
   if (listRequirements(files, folder).some(requiresRole)) return undefined;
@@ -47,9 +48,9 @@ export function guessRole(files: ProjectFiles, name: string, search: RoleSearch)
   if (role?.needs === undefined || secondOfName !== undefined) return undefined;
   // The role may still be meant to be installed, by requirements elsewhere in the project.
   const { requirements, isComplete } = indexProject(files, folder.root);
-  const isRequired = (path: string): boolean =>
+  const isRequiredByProject = (path: string): boolean =>
     requiresRole(path) && !isForeign(files, path, folder);
-  if (!isComplete || requirements.some(isRequired)) return undefined;
+  if (!isComplete || requirements.some(isRequiredByProject)) return undefined;
   notifyOfGuess(system, role.needs);
   guessesOf(files).set(role, { name, search });
   return role;
@@ -111,6 +112,7 @@ function listTrackedRoles(
     [...folderNames]
       .flatMap((folderName) => roles.get(folderName) ?? [])
       .flatMap((path): Role | [] => {
+        // The setting, such as a `roles_path`, with which Ansible would find this folder under the name.
         const needs = findNeededSetting(files.system, path, { name, config, searches });
         if (needs === undefined || !isWithin(root, needs.folder)) return [];
         if (!isRole(files, path) || isForeign(files, path, folder) || !isTracked(path)) return [];
@@ -137,6 +139,7 @@ interface ProjectIndex {
 /** Walks the project once, and notes its roles and files of requirements. */
 function indexProject(files: ProjectFiles, root: string): ProjectIndex {
   const { all } = files;
+  // `keep(owner, key, compute)` is a cache.
   return all.keep(indexProject, root, () => {
     const matchesGitIgnore = createIgnoreTest(all, [root]);
     // In a Git revision, what is only installed on this machine counts as ignored too.

@@ -41,6 +41,8 @@ export function decideNow<T extends { readonly iteration: Iteration }>(
 ): Decided<T> {
   const { run, scope } = step;
   const { share, classify, ask } = run.interpreter.sharing;
+  // Two results are alike if they lead to the same files, for the same item of the loop (`vars`). `isGuess` and
+  // `anyItem` are set if only a run knows whether the loop has that item.
   const keyOf = (result: T): string => {
     const { vars, isGuess, anyItem } = result.iteration;
     return `${describe(result)} ${isGuess} ${anyItem?.kind ?? ''} ${vars ? keyOfValue(vars) + keyOfOrigin(vars) : ''}`;
@@ -55,7 +57,7 @@ export function decideNow<T extends { readonly iteration: Iteration }>(
   for (const [list, hosts] of classes) for (const host of hosts ?? []) byHost.set(host, list);
   const [commonList = []] = classes.keys();
   const none: readonly T[] = [];
-  const lookUp = (host: string): readonly T[] => byHost.get(host) ?? none;
+  const listOfHost = (host: string): readonly T[] => byHost.get(host) ?? none;
   // If a second evaluation leads to files that were not entered, `noteGap` records that something was not read.
   run.rechecks.push(() => {
     const targets = new Set([...classes.keys()].flat().map(describe));
@@ -66,7 +68,7 @@ export function decideNow<T extends { readonly iteration: Iteration }>(
   // `ask` tells a shared computation that calls `of` that its result depends on this list.
   return classes.size === 1
     ? forAllHosts(commonList)
-    : { classes, of: (host) => ask(lookUp, host) };
+    : { classes, of: (host) => ask(listOfHost, host) };
 }
 
 /**

@@ -49,25 +49,22 @@ export function viewJoinable(
   { name: host, joined, possible }: JoiningHost,
 ): JoinableView | undefined {
   if (possible.length === 0) return undefined;
-  // `fits` says whether the templated name in a join may give a group.
   const { fits } = inventory.matcher();
   const certainGroups = new Set(['all', ...inventory.listGroups(host), ...joined.groups]);
-  // The first join that names each group, as its own group or as a parent. A map keeps the last, hence the reversal.
-  const joinsByGroup = new Map(
-    possible
-      .toReversed()
-      .flatMap((join) => [join.group, ...join.parents].map((group) => [group, join] as const)),
-  );
   const joinsOfUnknownGroup = possible.filter(({ group }) => group === undefined);
+  const joinsByGroup = indexByGroup(possible);
+  // The join that may lead into a group. `fits` says whether a templated name, such as `os_{{ family }}`, may give it.
   const findJoin = (group: string): Join | undefined =>
     joinsByGroup.get(group) ?? joinsOfUnknownGroup.find((join) => fits(join, group));
-  // `listEffective` gives the groups that can change a value: those of the inventory, and those with variables files.
+
+  // 1. `listEffective` gives the groups that can change a value: those of the inventory, and those with variables
+  // files.
   const newGroups = [...folders.listEffective(folder)].filter(
     (group) => !certainGroups.has(group) && findJoin(group),
   );
   // The groups that the host is in anyway, and that may get a parent. That makes a group deeper, so that its variables
   // may overtake those of others.
-  const deepened = new Map(
+  const joinsByDeepenedGroup = new Map(
     possible.flatMap((join) => {
       const { group = '', parents } = join;
       return parents.length > 0 && certainGroups.has(group) ? [[group, join] as const] : [];
@@ -76,12 +73,13 @@ export function viewJoinable(
   // Any join that can change a value. It stands as the reason for the layers that have no join of their own, such as
   // those of parents.
   const fallbackJoin =
-    newGroups[0] === undefined ? [...deepened.values()][0] : findJoin(newGroups[0]);
+    newGroups[0] === undefined ? [...joinsByDeepenedGroup.values()][0] : findJoin(newGroups[0]);
   if (fallbackJoin === undefined) return undefined;
+
   const listLayers = (groups: Joined): readonly Layer[] =>
     folders.see(folder, host, groups).listLayers();
   const certainLayerNames = new Set(listLayers(joined).map(({ name }) => name));
-  // A join whose group is not known may give its parents to each new group that fits it.
+  // 2. A join whose group is not known may give its parents to each new group that fits it.
   const guessedJoins = joinsOfUnknownGroup.flatMap((join) =>
     newGroups.flatMap((group) =>
       join.parents.length > 0 && !join.parents.includes(group) && fits(join, group)
@@ -92,9 +90,10 @@ export function viewJoinable(
   // A link makes one group the parent of another.
   const links = [...joined.links, ...toJoined([...possible, ...guessedJoins], []).links];
   const layers = listLayers({ groups: [...joined.groups, ...newGroups], links });
-  // The host has the layers of these groups anyway, but their place in the order is uncertain.
+
+  // 3. The host has the layers of the following groups anyway, but their place in the order is uncertain.
   const deepenedWithChildren = reachableFrom<string | undefined>(
-    deepened.keys(),
+    joinsByDeepenedGroup.keys(),
     (group = '') => inventory.read().groups.get(group)?.children,
   );
   const uncertainLayers = layers.filter(
@@ -107,6 +106,16 @@ export function viewJoinable(
       uncertainLayers.map((layer) => [layer, findJoin(layer.name ?? '') ?? fallbackJoin]),
     ),
   };
+}
+
+/** Maps each group to the first join that names it, as its own group or as a parent. */
+function indexByGroup(joins: readonly Join[]): ReadonlyMap<string | undefined, Join> {
+  // A map keeps the last value of a key, hence the reversal.
+  return new Map(
+    joins
+      .toReversed()
+      .flatMap((join) => [join.group, ...join.parents].map((group) => [group, join] as const)),
+  );
 }
 
 /**

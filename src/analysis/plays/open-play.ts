@@ -50,39 +50,82 @@ interface EarlierPlays {
   readonly index: number;
 }
 
-export function openPlay(
+export function openPlay(interpreter: Interpreter, entry: Entry, earlier: EarlierPlays): Step {
+  // A run and its start refer to each other. The functions of the run are lazy, and are called only once both exist.
+  const run: PlayRun = {
+    interpreter,
+    project: interpreter.project,
+    play: entry.play,
+    playbook: entry.playbook,
+    index: earlier.index,
+    state: earlier.state,
+    ...selectHosts(interpreter, entry, earlier.before, () => start),
+    // `isOutOfStep` is true if `serial` or the strategy may let another host run a task first.
+    listFirstHosts: () => (isOutOfStep(start) ? [] : run.listInOrder()),
+    // The walk through the tasks fills the other fields.
+    exposures: [],
+    joins: [],
+    gaps: [],
+    rechecks: [],
+    namesRead: new Set(),
+    steps: [],
+    hasEnded: undefined,
+    conditionalFlushes: [],
+    mayHaveLeftRole: false,
+  };
+  const start = toStart(run, run.index * timePerPlay, entry.imports ?? []);
+  return start;
+}
+
+type HostSelection = Pick<
+  PlayRun,
+  | 'appliesTo'
+  | 'candidates'
+  | 'listTerms'
+  | 'listBorrowed'
+  | 'listHosts'
+  | 'listInOrder'
+  | 'joinedBefore'
+>;
+
+/** The fields of a run that say which hosts it has. `getStart` gives the step at which its pattern is evaluated. */
+function selectHosts(
   interpreter: Interpreter,
-  entry: Entry,
-  { state, before, index }: EarlierPlays,
-): Step {
-  const { play, isForAnyHost = false } = entry;
+  { play, isForAnyHost }: Entry,
+  before: EarlierPlays['before'],
+  getStart: () => Step,
+): HostSelection {
+  // Results are shared among hosts that answer the same questions alike. `sharing.ask` records such a question, and
+  // `sharing.apart` keeps those about other hosts out of the record.
   const { hosts, sharing } = interpreter;
   // A play that is made up for a service has a list of hosts instead of a pattern.
   const usesPattern = !isForAnyHost && !play.service;
-  // These functions are lazy, so they can refer to `run` and `start`, which are built from them below.
-  const match = once(() => hosts.matcher().match(play, variablesAt({ step: start, host: noHost })));
+  const match = once(() =>
+    hosts.matcher().match(play, variablesAt({ step: getStart(), host: noHost })),
+  );
+
   // A *stand-in* is a made-up host that takes the place of those in an unreadable inventory, and `hosts.world` is set
-  // if there are any. For any other host, `withStandIns` answers as the pattern does.
+  // if there are any. It may visit a play whose pattern does not select it, and then *borrows* the group that the play
+  // is for. For any other host, `withStandIns` answers as the pattern does.
   const withStandIns = matchStandIns(hosts, play, match);
-  // A stand-in may visit a play whose pattern does not select it, and then borrows the group that the play is for.
   const listBorrowed = usesPattern ? withStandIns.listBorrowed : () => [];
   // The hosts that the pattern can select at all. With stand-ins, every host must be asked.
   const candidates =
     usesPattern && !hosts.world ? findCandidates(hosts, match, before) : everyHost(hosts);
+
   const verdictOf = cacheVerdicts(candidates, (host) => {
     if (!isForAnyHost && isOutsideLimit(interpreter, host)) return 'no';
     if (play.service) return play.service.hosts.has(host) ? 'yes' : 'no';
     // The implicit `localhost` is only in a play that names it.
     if (host === hosts.implicit) return usesPattern && match().namesLocalhost ? 'yes' : 'no';
-    // `otherHost` stands for all hosts that the inventory lacks.
+    // `otherHost` stands for all hosts that the inventory lacks. Its verdict depends on those of the real hosts.
     if (host === otherHost)
-      return decideOther(run, usesPattern ? match() : undefined, listPossibleHosts);
+      return decideOther(getStart().run, usesPattern ? match() : undefined, listPossibleHosts);
     return usesPattern ? withStandIns.appliesTo(host, () => before(host).joins) : 'may';
   });
   const isPossible = (host: string): boolean => verdictOf(host) !== 'no';
-  // Results are shared among hosts that answer the same questions alike. `sharing.ask` records such a question, and
-  // `sharing.apart` keeps those about other hosts out of the record.
   const listPossibleHosts = once(() => sharing.apart(() => candidates.list().filter(isPossible)));
+
   // The joins of a host at the start of the play. A host that only may be in `hosts: os_Debian` is certainly in that
   // group for the tasks inside, so the groups that the pattern requires are added.
   const membershipOf = oncePerKey((host): Membership => {
@@ -94,13 +137,8 @@ export function openPlay(
     const required = match().listRequired(host, () => joins);
     return toMembership(interpreter, joins, required);
   });
-  const run: PlayRun = {
-    interpreter,
-    project: interpreter.project,
-    play,
-    playbook: entry.playbook,
-    index,
-    state,
+
+  return {
     appliesTo: (host) => sharing.ask(verdictOf, host),
     candidates,
     listTerms: () => match().listTerms(),
@@ -116,13 +154,8 @@ export function openPlay(
         ? match().listFirst().filter(isPossible)
         : [];
     }),
-    // `isOutOfStep` is true if `serial` or the strategy may let another host run a task first.
-    listFirstHosts: () => (isOutOfStep(start) ? [] : run.listInOrder()),
     joinedBefore: (host) => sharing.ask(membershipOf, host),
-    ...startProgress(),
   };
-  const start = toStart(run, index * timePerPlay, entry.imports ?? []);
-  return start;
 }
 
 /**
@@ -133,21 +166,6 @@ function cacheVerdicts(candidates: Candidates, decide: ByHost<Verdict>): ByHost<
   return (host) =>
     verdicts.get(host) ??
     (host === otherHost || candidates.has(host) ? memo(verdicts, host, decide) : 'no');
-}
-
-/** The fields of a run that the walk through its tasks fills. */
-function startProgress() {
-  return {
-    exposures: [],
-    joins: [],
-    gaps: [],
-    rechecks: [],
-    namesRead: new Set<string>(),
-    steps: [],
-    hasEnded: undefined,
-    conditionalFlushes: [],
-    mayHaveLeftRole: false,
-  };
 }
 
 /**

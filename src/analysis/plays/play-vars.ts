@@ -125,15 +125,13 @@ export function listVarsFiles(viewpoint: Viewpoint, names: Names): readonly Play
     );
     return keep(play, key, () => layers.stack(sources));
   };
-  // `noHost` stands for Ansible while it loads the play, which gives one stack for the whole run. For a real host, the
-  // names of the files see no variable that a task sets, so they depend on the step only through the host's groups.
-  // The cache therefore belongs to `membershipAt`, which is one object for all steps that see the same `group_by` and
-  // `add_host` tasks. `sharing.share` searches once for all hosts that are alike.
-  const stack =
-    host === noHost
-      ? keep(run, listVarsFiles, () => stackOf(host))
-      : keep(membershipAt(viewpoint), run, () => sharing.share(stackOf))(host);
-  return stack(names);
+  // `noHost` stands for Ansible while it loads the play, which gives one stack for the whole run.
+  if (host === noHost) return keep(run, listVarsFiles, () => stackOf(host))(names);
+  // The names of the files see no variable that a task sets, so they depend on the step only through the host's groups.
+  // `membershipAt` is one object for all steps that see the same `group_by` and `add_host` tasks. `sharing.share`
+  // searches once for all hosts that are alike.
+  const stackOfHost = keep(membershipAt(viewpoint), run, () => sharing.share(stackOf));
+  return stackOfHost(host)(names);
 }
 
 /**
@@ -188,8 +186,8 @@ function findFirstOf(
   const place = startOfPlay(project, play);
   const sources: VarsSource[] = [];
   let condition: string | undefined;
-  // At most one gap is returned. A name that may lead to more files than were listed always leaves one (`openGap`). A
-  // missing file leaves one only if it is the last that was tried (`lastGap`).
+  // A *gap* notes that a file was not read, and at most one is returned. A name that may lead to more files than were
+  // listed always leaves one (`openGap`). A missing file leaves one only if it is the last that was tried (`lastGap`).
   let openGap: Gap | undefined;
   let lastGap: Gap | undefined;
   for (const node of nodes) {
@@ -200,6 +198,7 @@ function findFirstOf(
       const located = keep(play, `${name.reach} ${name.text}`, () =>
         locateResolved(place, 'vars', name),
       );
+      // The gap is undefined unless the name leads to nothing readable, or to more than was found.
       lastGap = noteUnlocated(project, located, { ...name, written }, node);
       // `open` means that a part of the name may be any path, and `isCut` that too many files fit it.
       if (name.reach === 'open' || located.isCut === true) openGap ??= lastGap;

@@ -7,8 +7,8 @@
  *       url: "{{ base }}/app"     # a placeholder that evaluates the template
  *       password: !vault …        # a placeholder that decrypts
  *
- * In the engine's types, a `Raw` may be a placeholder, and a `Value` is resolved. The file also has the small tests and
- * constructors for templates, placeholders and unknown values that other files share.
+ * In the engine's types, a `Raw` may be a placeholder, and a `Value` is resolved. `createConverter` and its helpers
+ * come first. The small tests and constructors that other files share follow, from `isTemplate` on.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { memo, oncePerObject } from '../../base/data/memo.js';
@@ -67,6 +67,163 @@ export type Converter = (node: Node, path: Path, templates: Templates) => Raw;
 
 /** `masked` is a copy of `node` with its unencrypted secrets hidden. It is `node` itself if that has none. */
 type PartConverter = (node: Node, masked: Node, path: Path, templates: Templates) => Raw;
+
+/**
+ * Returns the function that converts a value. It walks the value and a copy with masked secrets side by side, and so
+ * learns which parts are secrets:
+ *
+ *     node:    {user: app, password: abc}
+ *     masked:  {user: app, password: abc}    # with `abc` marked as sensitive
+ *
+ * `user` is the same node in both, and becomes a plain text. `password` is not, and becomes a placeholder that calls
+ * `mark` when it is read. A list or map without templates is the same for all hosts, and is converted once.
+ */
+export function createConverter(listeners: ReadListeners): Converter {
+  const { decrypt, isPasswordName, noteRead } = listeners;
+  const byNode = new WeakMap<Node, Raw>();
+  const byPath = oncePerObject((_node: Node) => new Map<string, Raw>());
+  const convertByKind: PartConverter = (node, masked, path, templates) => {
+    // `pythonType` is set for a value that has no type of JSON, such as a date.
+    if (node.kind !== 'unset' && node.pythonType !== undefined)
+      return convertPythonValue(node, node.pythonType);
+    const convertPart = (part: Node, index: number, key: string | number): Raw =>
+      convertAndWatch(
+        part,
+        masked === node ? part : (partAt(masked, index) ?? part),
+        [...path, key],
+        templates,
+      );
+    switch (node.kind) {
+      case 'string':
+        return holdsTemplate(node.value)
+          ? deferred(
+              () => templates.resolve(node, path),
+              () => templates.mayFail(node, path),
+              templates.isTask && !isSensitive(node) ? node.value : '',
+            )
+          : node.value;
+      case 'vault':
+        return deferred(() => decrypt(node.value));
+      case 'unknown':
+        // Without an obstacle, the value is one that another inventory has yet to export. `unknownText` describes it
+        // between brackets, which are cut off.
+        return node.obstacle === undefined
+          ? unknownFor('upstream', unknownText(node).slice(1, -1))
+          : unknownFor('input', node.obstacle);
+      case 'list':
+        return list(node.items.map((item, index) => convertPart(item, index, index)));
+      case 'map':
+        return convertMap(node, (entry, index) => convertPart(entry.value, index, entry.key));
+      default:
+        return rawOfNode(node);
+    }
+  };
+  // Adds the listeners and the cache to `convertByKind`, which comes back here for each part of a list or map.
+  const convertAndWatch: PartConverter = (node, masked, path, templates) => {
+    const compute = (): Raw =>
+      watchReads(
+        listeners,
+        convertByKind(node, masked, path, templates),
+        { node, path },
+        findSecrecyFlag(node, masked, path, isPasswordName),
+      );
+    const isComputedByTask = originOfResult(node) !== undefined && masked === node;
+    const isConstantContainer = isListOrMap(node) && !containsTemplate(node);
+    // A scalar is converted each time, because the key under which it is read decides whether it is a secret.
+    if (!isComputedByTask && !isConstantContainer) return compute();
+    // `noteRead` gets the path, so with it a value is converted again under another name.
+    return noteRead ? memo(byPath(node), path.join('\n'), compute) : memo(byNode, node, compute);
+  };
+  return (node, path, templates) =>
+    convertAndWatch(node, hidePlainSecrets(node, path), path, templates);
+}
+
+/**
+ * Wraps a converted value in a placeholder that tells the listeners when it is read. Returns `raw` itself if there is
+ * nothing to tell.
+ */
+function watchReads(
+  { mark, noteRead, noteOrigin }: ReadListeners,
+  raw: Raw,
+  { node, path }: { readonly node: Node; readonly path: Path },
+  flag: SecrecyFlag | undefined,
+): Raw {
+  // A value that a task has computed has an origin, which says what it was made from.
+  const origin = originOfResult(node);
+  // `noteRead` is told only of secrets, which have a `flag`, and of plain scalars. The evaluator notes a template when
+  // it evaluates it, and a list or map is noted through its parts.
+  const isPlainScalar = !isListOrMap(node) && !isTemplate(node);
+  const note = flag || isPlainScalar ? noteRead : undefined;
+  if (flag === undefined && note === undefined && origin === undefined) return raw;
+  const read = (): Value => {
+    // If the origin lists what the value was computed from, those inputs are noted instead of the value itself.
+    if (origin?.inputs === undefined) note?.(node, path);
+    if (origin !== undefined) noteOrigin(origin);
+    if (flag !== undefined) mark(flag);
+    // The engine resolves a placeholder that a placeholder returns.
+    return raw as Value;
+  };
+  // The wrapper of a secret gives away neither the text of its template nor its node.
+  const watched = deferred(read, undefined, flag === undefined ? templateOf(raw) : '');
+  if (origin !== undefined && flag === undefined) computedNodes.set(watched, node);
+  return watched;
+}
+
+/**
+ * The flag that an evaluation gets when it reads a value: `isSecret` if it is marked as sensitive, `hasPassword` for an
+ * unencrypted secret under the name of a password, and `readsHidden` for any other unencrypted secret.
+ */
+function findSecrecyFlag(
+  node: Node,
+  masked: Node,
+  path: Path,
+  isPasswordName: ReadListeners['isPasswordName'],
+): SecrecyFlag | undefined {
+  if (isSensitive(node)) return node.kind === 'unknown' ? undefined : 'isSecret';
+  if (masked === node || isListOrMap(node)) return undefined;
+  const isPassword = isPasswordName(path) && isPlainSecret(String(path.at(-1)), node);
+  return isPassword ? 'hasPassword' : 'readsHidden';
+}
+
+function partAt(node: Node, index: number): Node | undefined {
+  if (node.kind === 'map') return node.entries[index]?.value;
+  return node.kind === 'list' ? node.items[index] : undefined;
+}
+
+/** Of the types that YAML has beyond those of JSON, the engine only models dates. */
+function convertPythonValue(node: Node, pythonType: string): Raw {
+  if (node.kind === 'string' && pythonType === 'date')
+    return { kind: 'datetime', ms: Date.parse(node.value), micros: 0, isDate: true };
+  const message =
+    pythonType === 'datetime'
+      ? 'unquoted timestamps are not supported'
+      : `values of the type \`${pythonType}\` are not supported`;
+  return unknownFor('unsupported', message);
+}
+
+function convertMap(node: MapNode, convertValue: (entry: Entry, index: number) => Raw): Raw {
+  const entries = new Map<ReturnType<typeof convertKey>['hash'], { key: Value; value: Raw }>();
+  for (const [index, entry] of node.entries.entries()) {
+    if (hasDoubtfulKey(entry))
+      return unknownFor('unsupported', `the key \`${entry.key}\` may not be a string for Ansible`);
+    const { key, hash } = convertKey(entry);
+    entries.set(hash, { key, value: convertValue(entry, index) });
+  }
+  return { kind: 'dict', entries };
+}
+
+/**
+ * Whether we cannot give the engine the key that Ansible has. The engine has no dates or infinite numbers as keys, and
+ * an `80` that is not written in quotes may have been a number.
+ */
+function hasDoubtfulKey(entry: Entry): boolean {
+  const { key, keyType } = entry;
+  if (keyType !== undefined)
+    return keyType === 'date' || (keyType === 'float' && !Number.isFinite(Number(key)));
+  if (key === '' || plainType(key) === 'string') return false;
+  const written = textAt(entry);
+  return written !== `"${key}"` && written !== `'${key}'`;
+}
 
 export function isTemplate(node: Node): node is StringNode {
   return node.kind === 'string' && holdsTemplate(node.value);
@@ -137,107 +294,6 @@ export function createPasswordTest(): (path: Path) => boolean {
   return (path) => memo(answers, path[path.length - 1], test);
 }
 
-/**
- * Returns the function that converts a value. It walks the value and a copy with masked secrets side by side, and so
- * learns which parts are secrets:
- *
- *     node:    {user: app, password: abc}
- *     masked:  {user: app, password: abc}    # with `abc` marked as sensitive
- *
- * `user` is the same node in both, and becomes a plain text. `password` is not, and becomes a placeholder that calls
- * `mark` when it is read. A list or map without templates is the same for all hosts, and is converted once.
- */
-export function createConverter(listeners: ReadListeners): Converter {
-  const { decrypt, isPasswordName, noteRead } = listeners;
-  const byNode = new WeakMap<Node, Raw>();
-  const byPath = oncePerObject((_node: Node) => new Map<string, Raw>());
-  // Converts one node, and calls `convert` for its parts.
-  const convertByKind: PartConverter = (node, masked, path, templates) => {
-    // `pythonType` is set for a value that has no type of JSON, such as a date.
-    if (node.kind !== 'unset' && node.pythonType !== undefined)
-      return convertPythonValue(node, node.pythonType);
-    const convertPart = (part: Node, index: number, key: string | number): Raw =>
-      convert(
-        part,
-        masked === node ? part : (partAt(masked, index) ?? part),
-        [...path, key],
-        templates,
-      );
-    switch (node.kind) {
-      case 'string':
-        return holdsTemplate(node.value)
-          ? deferred(
-              () => templates.resolve(node, path),
-              () => templates.mayFail(node, path),
-              templates.isTask && !isSensitive(node) ? node.value : '',
-            )
-          : node.value;
-      case 'vault':
-        return deferred(() => decrypt(node.value));
-      case 'unknown':
-        // Without an obstacle, the value is one that another inventory has yet to export. `unknownText` describes it
-        // between brackets, which are cut off.
-        return node.obstacle === undefined
-          ? unknownFor('upstream', unknownText(node).slice(1, -1))
-          : unknownFor('input', node.obstacle);
-      case 'list':
-        return list(node.items.map((item, index) => convertPart(item, index, index)));
-      case 'map':
-        return convertMap(node, (entry, index) => convertPart(entry.value, index, entry.key));
-      default:
-        return rawOfNode(node);
-    }
-  };
-  // Adds the listeners and the cache to `convertByKind`.
-  const convert: PartConverter = (node, masked, path, templates) => {
-    const compute = (): Raw =>
-      watchReads(
-        listeners,
-        convertByKind(node, masked, path, templates),
-        { node, path },
-        findSecrecyFlag(node, masked, path, isPasswordName),
-      );
-    const isComputedByTask = originOfResult(node) !== undefined && masked === node;
-    const isConstantContainer = isListOrMap(node) && !containsTemplate(node);
-    // A scalar is converted each time, because the key under which it is read decides whether it is a secret.
-    if (!isComputedByTask && !isConstantContainer) return compute();
-    // `noteRead` gets the path, so with it a value is converted again under another name.
-    return noteRead ? memo(byPath(node), path.join('\n'), compute) : memo(byNode, node, compute);
-  };
-  return (node, path, templates) => convert(node, hidePlainSecrets(node, path), path, templates);
-}
-
-/**
- * Wraps a converted value in a placeholder that tells the listeners when it is read. Returns `raw` itself if there is
- * nothing to tell.
- */
-function watchReads(
-  { mark, noteRead, noteOrigin }: ReadListeners,
-  raw: Raw,
-  { node, path }: { readonly node: Node; readonly path: Path },
-  flag: SecrecyFlag | undefined,
-): Raw {
-  // A value that a task has computed has an origin, which says what it was made from.
-  const origin = originOfResult(node);
-  // `noteRead` is told only of secrets, which have a `flag`, and of plain scalars. The evaluator notes a template when
-  // it evaluates it, and a list or map is noted through its parts.
-  const isPlainScalar = !isListOrMap(node) && !isTemplate(node);
-  const note = flag || isPlainScalar ? noteRead : undefined;
-  if (flag === undefined && note === undefined && origin === undefined) return raw;
-  const read = (): Value => {
-    // If the origin lists what the value was computed from, those inputs are noted instead of the value itself.
-    if (origin?.inputs === undefined) note?.(node, path);
-    if (origin !== undefined) noteOrigin(origin);
-    if (flag !== undefined) mark(flag);
-    // The engine resolves a placeholder that a placeholder returns.
-    return raw as Value;
-  };
-  // The wrapper of a secret gives away neither the text of its template nor its node.
-  const watched = deferred(read, undefined, flag === undefined ? templateOf(raw) : '');
-  if (origin !== undefined && flag === undefined) computedNodes.set(watched, node);
-  return watched;
-}
-
 /** The text that `deferred` was given. It is empty for any other value. */
 export function templateOf(raw: Raw): string {
   return isKind(raw, 'template') ? raw.text : '';
@@ -251,62 +307,6 @@ export function isKind<Kind extends RawObject['kind']>(
   kind: Kind,
 ): raw is RawObject & { readonly kind: Kind } {
   return typeof raw === 'object' && raw?.kind === kind;
-}
-
-/**
- * The flag that an evaluation gets when it reads a value: `isSecret` if it is marked as sensitive, `hasPassword` for an
- * unencrypted secret under the name of a password, and `readsHidden` for any other unencrypted secret.
- */
-function findSecrecyFlag(
-  node: Node,
-  masked: Node,
-  path: Path,
-  isPasswordName: ReadListeners['isPasswordName'],
-): SecrecyFlag | undefined {
-  if (isSensitive(node)) return node.kind === 'unknown' ? undefined : 'isSecret';
-  if (masked === node || isListOrMap(node)) return undefined;
-  const isPassword = isPasswordName(path) && isPlainSecret(String(path.at(-1)), node);
-  return isPassword ? 'hasPassword' : 'readsHidden';
-}
-
-function partAt(node: Node, index: number): Node | undefined {
-  if (node.kind === 'map') return node.entries[index]?.value;
-  return node.kind === 'list' ? node.items[index] : undefined;
-}
-
-/** Of the types that YAML has beyond those of JSON, the engine only models dates. */
-function convertPythonValue(node: Node, pythonType: string): Raw {
-  if (node.kind === 'string' && pythonType === 'date')
-    return { kind: 'datetime', ms: Date.parse(node.value), micros: 0, isDate: true };
-  const message =
-    pythonType === 'datetime'
-      ? 'unquoted timestamps are not supported'
-      : `values of the type \`${pythonType}\` are not supported`;
-  return unknownFor('unsupported', message);
-}
-
-function convertMap(node: MapNode, convertValue: (entry: Entry, index: number) => Raw): Raw {
-  const entries = new Map<ReturnType<typeof convertKey>['hash'], { key: Value; value: Raw }>();
-  for (const [index, entry] of node.entries.entries()) {
-    if (hasDoubtfulKey(entry))
-      return unknownFor('unsupported', `the key \`${entry.key}\` may not be a string for Ansible`);
-    const { key, hash } = convertKey(entry);
-    entries.set(hash, { key, value: convertValue(entry, index) });
-  }
-  return { kind: 'dict', entries };
-}
-
-/**
- * Whether we cannot give the engine the key that Ansible has. The engine has no dates or infinite numbers as keys, and
- * an `80` that is not written in quotes may have been a number.
- */
-function hasDoubtfulKey(entry: Entry): boolean {
-  const { key, keyType } = entry;
-  if (keyType !== undefined)
-    return keyType === 'date' || (keyType === 'float' && !Number.isFinite(Number(key)));
-  if (key === '' || plainType(key) === 'string') return false;
-  const written = textAt(entry);
-  return written !== `"${key}"` && written !== `'${key}'`;
 }
 
 /** A list or map of the engine, with its parts as they are. The keys of a list are empty. */

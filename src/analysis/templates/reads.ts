@@ -15,7 +15,7 @@ import type { Evaluator } from './evaluator.js';
 import { findMagicValue } from './magic-variables.js';
 import { gainedHosts } from './members.js';
 import { describeUnset, globalNames, isMagic, type TemplateScope } from './scopes.js';
-import type { Obstacle } from './template-inventory.js';
+import type { Lookup, Obstacle } from './template-inventory.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { firstOfEach } from '../../base/data/distinct.js';
 
@@ -67,6 +67,7 @@ function readsOf(
   // For each name in the text, the keys that follow it: `db.host` and `db.port` give `db` with `[[host], [port]]`.
   const keysByName = evaluator.listPaths(node.value);
   const hasAllLookups = kind !== 'unknown' && !isSecret;
+  // A lookup has a `group` if it went through `groups`, and a `host` if it went through `hostvars`.
   const directLookups = lookups.filter(
     ({ host, group }) => host === undefined && group === undefined,
   );
@@ -74,13 +75,7 @@ function readsOf(
     ...directLookups.map(({ name }) => name),
     ...(hasAllLookups ? [] : keysByName.keys()),
   ]);
-  // A lookup has a `group` if it went through `groups`, and a `host` if it went through `hostvars`.
-  const groupAndHostvarsReads = lookups.flatMap(({ name, host, group }) => {
-    if (group !== undefined) return readGroup(evaluator, scope, group);
-    return host === undefined
-      ? []
-      : readPath(evaluator, evaluator.scopeInHostvars(host, scope), [name]);
-  });
+  const groupAndHostvarsReads = lookups.flatMap((lookup) => readIndirect(evaluator, scope, lookup));
   const readName = (name: string, keys: readonly string[]): Read | readonly Read[] => {
     // `groups`, `hostvars` and `vars` contain other values. A template inside `hostvars` can read only `groups`.
     const isContainer = name === 'groups' || (scope.isTask && /^(?:host)?vars$/.test(name));
@@ -97,6 +92,18 @@ function readsOf(
     .filter((name) => !globalNames.has(name) || scope.variables.get(name) !== undefined)
     .flatMap((name) => (keysByName.get(name) ?? [[]]).flatMap((keys) => readName(name, keys)));
   return [...namedReads, ...groupAndHostvarsReads];
+}
+
+/** The read for a lookup that went through `groups` or `hostvars`. A direct lookup gives none. */
+function readIndirect(
+  evaluator: Evaluator,
+  scope: TemplateScope,
+  { name, host, group }: Lookup,
+): Read | [] {
+  if (group !== undefined) return readGroup(evaluator, scope, group);
+  return host === undefined
+    ? []
+    : readPath(evaluator, evaluator.scopeInHostvars(host, scope), [name]);
 }
 
 /** The path of a read through `groups` starts with that name, and one through `hostvars` with the variable. */
@@ -126,10 +133,10 @@ function readGroup({ inventory }: Evaluator, scope: TemplateScope, group: string
   const path = ['groups', group];
   // A task such as `add_host` may have changed the group.
   if (scope.variables.members?.mayHaveGained(group) === true)
-    return { kind: 'missing', scope, path, obstacle: gainedHosts };
+    return toMissing(scope, path, gainedHosts);
   return listed.groups.has(group)
     ? { kind: 'magic', scope, path, value: listed.membersOf(group) }
-    : { kind: 'missing', scope, path, obstacle: undefined };
+    : toMissing(scope, path);
 }
 
 /**
@@ -156,7 +163,7 @@ function readPath(
     const value = magic ?? describeUnset(scope, name);
     const isObstacle = typeof value === 'object' && 'kind' in value;
     return value === undefined || isObstacle
-      ? { kind: 'missing', scope, path, obstacle: value }
+      ? toMissing(scope, path, value)
       : { kind: 'magic', scope, path, value };
   }
   for (const key of keys) {
@@ -164,9 +171,14 @@ function readPath(
     if (isSensitive(node) || (node.kind !== 'map' && !isIndex)) break;
     path.push(isIndex ? Number(key) : key);
     node = node.kind === 'list' ? node.items[Number(key)] : nodeAt(node, key);
-    if (node === undefined) return { kind: 'missing', scope, path, obstacle: undefined };
+    if (node === undefined) return toMissing(scope, path);
   }
   return { kind: 'variable', scope, path, node };
+}
+
+/** The read of something that is not defined, or with an `obstacle`, of something that only a run has. */
+function toMissing(scope: TemplateScope, path: Path, obstacle?: Obstacle): Read {
+  return { kind: 'missing', scope, path, obstacle };
 }
 
 /** The value of a magic variable that only a task has, such as `role_name`. */

@@ -107,33 +107,15 @@ export const globalNames: ReadonlySet<string> = new Set(
 );
 
 export function createScopes(inventory: TemplateInventory, hooks: EvaluatorHooks): Scopes {
-  const open = (host: string, variables: HostVariables, isTask: boolean): TemplateScope => {
-    const scope: TemplateScope = {
-      host,
-      variables,
-      isTask,
-      frames: new Map(),
-      resolve: (node, path) => hooks.resolve(scope, node, path),
-      mayFail: (node, path) => hooks.trial?.fails(scope, node, path) ?? true,
-      fromSettings: isTask ? inventory.controller?.connectionDefaults : undefined,
-      injectsFacts: inventory.controller?.injectsFacts !== false,
-      converted: undefined,
-    };
-    return scope;
-  };
-  // Builds `hostvars`: a scope for each host, and the dict through which templates read these scopes.
-  const openHostvars = oncePerObject(({ variablesOf, members }: OtherVariables) => {
-    const scopeOf = oncePerKey((host): TemplateScope => open(host, variablesOf(host), false));
-    const entryOf = (host: string): Raw => allVariables(context, scopeOf(host));
-    return { scopeOf, dict: createHostvars(members, hooks, entryOf) };
-  });
-  const openGroups = oncePerObject((members: Members) => createGroups(members, hooks));
   // `hostvars` and `groups` as the inventory has them. A task may bring its own, with what earlier tasks have changed.
   const beforePlays: OtherVariables = {
     variablesOf: inventory.variablesOf,
     members: membersBeforePlays(inventory.read),
   };
-  const hostvarsSeenBy = (reader: TemplateScope | undefined): ReturnType<typeof openHostvars> =>
+  const openGroups = oncePerObject((members: Members) => createGroups(members, hooks));
+  // The entries of `hostvars` look up names with the `context` below, which they need only when a template reads them.
+  const openHostvars = oncePerObject((others: OtherVariables) => buildHostvars(context, others));
+  const hostvarsSeenBy = (reader: TemplateScope | undefined): Hostvars =>
     openHostvars(reader?.variables.openOthers?.() ?? beforePlays);
   const context: ScopeContext = {
     ...hooks,
@@ -142,7 +124,7 @@ export function createScopes(inventory: TemplateInventory, hooks: EvaluatorHooks
     hostvarsOf: (reader) => hostvarsSeenBy(reader).dict,
   };
   return {
-    openScope: (host, variables) => open(host, variables, true),
+    openScope: (host, variables) => createScope(context, host, variables, true),
     scopeInHostvars: (host, reader) => hostvarsSeenBy(reader).scopeOf(host),
     lookUp: (scope, name, embedded) => {
       // The name is recorded first, because evaluating its template may end the evaluation.
@@ -151,23 +133,89 @@ export function createScopes(inventory: TemplateInventory, hooks: EvaluatorHooks
       hooks.spend(1);
       return (lookup.value =
         embedded === undefined
-          ? find(context, scope, name, true)
+          ? findValue(context, scope, name, true)
           : hooks.convert(embedded, [name], scope));
     },
   };
 }
 
+function createScope(
+  { inventory: { controller }, resolve, trial }: ScopeContext,
+  host: string,
+  variables: HostVariables,
+  isTask: boolean,
+): TemplateScope {
+  const scope: TemplateScope = {
+    host,
+    variables,
+    isTask,
+    frames: new Map(),
+    resolve: (node, path) => resolve(scope, node, path),
+    mayFail: (node, path) => trial?.fails(scope, node, path) ?? true,
+    fromSettings: isTask ? controller?.connectionDefaults : undefined,
+    injectsFacts: controller?.injectsFacts !== false,
+    converted: undefined,
+  };
+  return scope;
+}
+
+/** A scope for each host, and the dict through which templates read these scopes. */
+interface Hostvars {
+  readonly scopeOf: (host: string) => TemplateScope;
+  readonly dict: Raw;
+}
+
+function buildHostvars(context: ScopeContext, { variablesOf, members }: OtherVariables): Hostvars {
+  const scopeOf = oncePerKey((host) => createScope(context, host, variablesOf(host), false));
+  return {
+    scopeOf,
+    dict: createHostvars(members, context, (host) => dictOfVariables(context, scopeOf(host))),
+  };
+}
+
+/**
+ * The value of a name, or undefined if it is not set. The first source that has it wins: the caller's `getRaw`, a given
+ * fact, a magic variable, the host's variable, and a default of Ansible. With `isEager`, a variable that is a template
+ * is evaluated at once. Otherwise, it stays a placeholder until it is read.
+ */
+function findValue(
+  context: ScopeContext,
+  scope: TemplateScope,
+  name: string,
+  isEager: boolean,
+): Raw | undefined {
+  // Null is a value here, so `??` would be wrong.
+  let overriding = scope.variables.getRaw?.(name);
+  if (overriding === undefined) overriding = findGivenFact(context, scope, name);
+  if (overriding === undefined) overriding = findMagic(context, scope, name);
+  if (overriding !== undefined) return overriding;
+  const frame = context.current();
+  const node = isMagic(scope, name) ? undefined : scope.variables.get(name);
+  if (node === undefined && globalNames.has(name)) return undefined;
+  frame.hasUnreadFiles ||= scope.variables.hasUnreadFiles === true;
+  if (node === undefined) return findUnset(scope, name, frame);
+  noteOtherSetters(scope, name, frame);
+  noteReplacements(scope, name, frame);
+  if (isEager && isTemplate(node)) return scope.resolve(node, [name]);
+  if (!isListOrMap(node)) return context.convert(node, [name], scope);
+  // Before 2.19, Ansible evaluates a whole list or map to read any part of it, and so may fail where we do not.
+  // `readsDiffering` gives the result a note that says so.
+  if (context.inventory.controller?.oldCore !== undefined)
+    frame.readsDiffering ||= context.trial?.failsAsWhole(scope, name) === true;
+  return convertOnce(scope, name, () => context.convert(node, [name], scope));
+}
+
 /** The value of a magic variable. Undefined for any other name, and if a variable of the user replaces it. */
 function findMagic(context: ScopeContext, scope: TemplateScope, name: string): Raw | undefined {
+  // `getMagic` has the values that only a run of a play gives, such as `role_name`.
   const fromCaller = scope.variables.getMagic?.(name);
   if (fromCaller !== undefined) return context.convert(fromCaller, [name], scope);
-  if (name === 'groups' || name === 'group_names')
-    addNotes(context.current(), scope.variables.listNotes?.(name) ?? []);
+  if (name === 'groups' || name === 'group_names') noteOtherSetters(scope, name, context.current());
   if (name === 'groups') return context.groupsOf(scope);
   if (scope.isTask && (name === 'hostvars' || name === 'vars')) {
     // The Python types of these two are not modelled.
     context.current().hasOpaqueType = true;
-    return name === 'vars' ? allVariables(context, scope) : context.hostvarsOf(scope);
+    return name === 'vars' ? dictOfVariables(context, scope) : context.hostvarsOf(scope);
   }
   const magic = isMagic(scope, name)
     ? findMagicValue(context.inventory, scope.host, name)
@@ -213,41 +261,13 @@ export function findHidden({ variables }: TemplateScope, name: string): Node | u
     : undefined;
 }
 
-/**
- * The value of a name, or undefined if it is not set. The first source that has it wins: the caller's `getRaw`, a given
- * fact, a magic variable, the host's variable, and a default of Ansible. With `isEager`, a variable that is a template
- * is evaluated at once. Otherwise, it stays a placeholder until it is read.
- */
-function find(
-  context: ScopeContext,
-  scope: TemplateScope,
-  name: string,
-  isEager: boolean,
-): Raw | undefined {
-  // Null is a value here, so `??` would be wrong.
-  let overriding = scope.variables.getRaw?.(name);
-  if (overriding === undefined) overriding = findGivenFact(context, scope, name);
-  if (overriding === undefined) overriding = findMagic(context, scope, name);
-  if (overriding !== undefined) return overriding;
-  const frame = context.current();
-  const { get, listNotes } = scope.variables;
-  const node = isMagic(scope, name) ? undefined : get(name);
-  if (node === undefined && globalNames.has(name)) return undefined;
-  frame.hasUnreadFiles ||= scope.variables.hasUnreadFiles === true;
-  if (node === undefined) return findUnset(scope, name, frame);
-  if (listNotes !== undefined) addNotes(frame, listNotes(name));
-  noteReplacements(scope, name, frame);
-  if (isEager && isTemplate(node)) return scope.resolve(node, [name]);
-  if (!isListOrMap(node)) return context.convert(node, [name], scope);
-  // Before 2.19, Ansible evaluates a whole list or map to read any part of it, and so may fail where we do not.
-  // `readsDiffering` gives the result a note that says so.
-  if (context.inventory.controller?.oldCore !== undefined)
-    frame.readsDiffering ||= context.trial?.failsAsWhole(scope, name) === true;
-  return convertOnce(scope, name, () => context.convert(node, [name], scope));
-}
-
 function convertOnce(scope: TemplateScope, name: string, convert: () => Raw): Raw {
   return memo((scope.converted ??= new Map<string, Raw>()), name, convert);
+}
+
+/** Notes what else may set a name, such as an encrypted file. */
+function noteOtherSetters({ variables }: TemplateScope, name: string, frame: Frame): void {
+  if (variables.listNotes) addNotes(frame, variables.listNotes(name));
 }
 
 /** Notes where Ansible replaces a variable that is set. */
@@ -271,7 +291,7 @@ function findUnset(scope: TemplateScope, name: string, frame: Frame): string | u
   const value = describeUnset(scope, name);
   // An object is an obstacle, the reason why only a run has the value.
   if (typeof value === 'object') stopAt(unknownBecause(value));
-  addNotes(frame, scope.variables.listNotes?.(name) ?? []);
+  noteOtherSetters(scope, name, frame);
   if (value === undefined) addNotes(frame, [assumption(name, `\`${name}\` is not defined`)]);
   return value;
 }
@@ -312,13 +332,13 @@ export function describeUnset(
 export const hostsOfEntries = /* @__PURE__ */ new WeakMap<object, string>();
 
 /** `vars`, or the entry of a host in `hostvars`. Its keys include facts, so it cannot be listed. */
-function allVariables(context: ScopeContext, scope: TemplateScope): Raw {
+function dictOfVariables(context: ScopeContext, scope: TemplateScope): Raw {
   const host = scope.isTask ? undefined : scope.host;
   return convertOnce(scope, '', () => {
     const variables = lazyDict(
       (name) => {
         (context.current().indirect ??= []).push({ name, host });
-        return find(context, scope, name, false);
+        return findValue(context, scope, name, false);
       },
       // Listing the keys ends the evaluation. `inputs` tell `diff` what the result then depends on: on `anything`, and
       // on which host is meant (`decisive` makes an input of that name).

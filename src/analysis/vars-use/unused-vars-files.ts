@@ -68,24 +68,23 @@ function checkEntry(search: UnusedSearch, entry: string): readonly UnusedFile[] 
   // For a group, any further extension is dropped too. For a host it may be part of the name, as in `db.example.org`.
   const stem =
     folder.kind === 'group_vars' ? withoutEndings.replace(/\.[^.]*$/, '') : withoutEndings;
-  // The groups or hosts that the entry may be meant for. `findOwner` drops an extension that Ansible reads. For
-  // `group_vars/web.prod.ini`, it drops nothing, `withoutEndings` is `web.prod`, and `stem` is `web`.
-  const possibleOwners = [entry, folder.findOwner(entry), withoutEndings, stem];
-  const exists = (name: string): boolean =>
-    owners[folder.kind].has(name) || (folder.kind === 'host_vars' && controllerNames.has(name));
-  const owner = possibleOwners.find(exists);
-  if (owner === undefined) return checkOwnerless(search, entry, paths);
-  const loadedFiles = new Set(
-    possibleOwners.filter(exists).flatMap((name) => folder.findFiles(name)),
+  // The groups or hosts that the entry may be meant for. Ansible takes it for one of the `exactNames`, since
+  // `findOwner` drops an extension that Ansible reads. For `group_vars/web.prod.ini`, it drops nothing,
+  // `withoutEndings` is `web.prod`, and `stem` is `web`.
+  const exactNames = [entry, folder.findOwner(entry)];
+  const existingOwners = [...exactNames, withoutEndings, stem].filter(
+    (name) =>
+      owners[folder.kind].has(name) || (folder.kind === 'host_vars' && controllerNames.has(name)),
   );
+  const [owner] = existingOwners;
+  if (owner === undefined) return checkOwnerless(search, entry, paths);
+  const loadedFiles = new Set(existingOwners.flatMap((name) => folder.findFiles(name)));
   // Of `web/` and `web.yml`, Ansible reads only one, which `findEntry` gives.
-  const isShadowed =
-    [entry, folder.findOwner(entry)].includes(owner) && folder.findEntry(owner) !== entry;
+  const readEntry = exactNames.includes(owner) ? folder.findEntry(owner) : undefined;
+  const rival = readEntry === entry ? undefined : readEntry;
   return paths
     .filter((file) => !loadedFiles.has(file) && !isNotForAnsible(file))
-    .flatMap((file) =>
-      checkSkipped(search, file, isShadowed ? folder.findEntry(owner) : undefined),
-    );
+    .flatMap((file) => checkSkipped(search, file, rival));
 }
 
 /**
@@ -107,6 +106,7 @@ function checkOwnerless(
     (hasVarsExtension(folder, basename(path)) ||
       use.project.files.readIf(path, (text) => holdsVariables(text, true)) !== undefined);
   if (paths.length === 0) return [];
+
   // A README, a sample or a file without variables is reported only if its name looks like a misspelled owner.
   if (meantOwner === undefined && (isNotForAnsible(entry) || !paths.some(isForAnsible))) return [];
   const readers = paths.flatMap((path) => use.findReader(path) ?? []);
@@ -115,6 +115,8 @@ function checkOwnerless(
   const [reader] = readers;
   // Even an uncertain reader, such as a path with a template, excuses a name that is not misspelled.
   if (reader !== undefined && meantOwner === undefined) return [];
+
+  // The entry is reported. What is left is to decide whether the finding is only a hint.
   // A misspelled name is a mistake even if a provider may exist. So is a name that exists as the other kind, such as a
   // host in `group_vars`. Only an unread source or a reader can then lower the finding to a hint.
   const isMistake =
@@ -129,6 +131,7 @@ function checkOwnerless(
     return reader && (reader.span ? `${lineOf(reader.span)} loads it` : 'a link leads to it');
   };
   const possibleUse = findPossibleUse();
+
   const span = fileStart(use.project.files.system, join(folder.path, entry));
   const kind = folder.kind === 'group_vars' ? 'group' : 'host';
   const message =

@@ -123,40 +123,48 @@ function createBaselineFinder(
   const peersByTags = once(() => groupedBy(old.resolved.hosts, ({ tags }) => keyOf(tags)));
   const removedByTags = once(() => groupedBy(matches.removed, ({ tags }) => keyOf(tags)));
   const wasSetOnAny = createWasSetTest(old, old.resolved.hosts);
-  const oldNames = new Map([...renames].map(([from, to]) => [to, from]));
-  const { inventory, hosts } = old.resolved;
-  const filesByGroup = once(() => {
-    const layers = hosts.flatMap(listGroupFiles);
-    return groupedBy(
-      lastOfEach(layers, ({ vars }) => vars),
-      ({ name }) => name,
-    );
-  });
-
+  const assembleLayers = createLayerAssembler(old, renames);
   return (tags, added) => {
     const peers = peersByTags().get(tags);
-    if (peers !== undefined)
-      return {
-        shared: listWrittenLayers(peers[0], old).filter(isShared),
-        hasPeer: true,
-        removed: (removedByTags().get(tags) ?? []).map((host) => listWrittenLayers(host, old)),
-        wasSet: createWasSetTest(old, peers),
-      };
-    // Without a peer, the layers are put together from the old definitions of the host's tags.
+    if (peers === undefined)
+      return { shared: assembleLayers(added), hasPeer: false, removed: [], wasSet: wasSetOnAny };
+    return {
+      shared: listWrittenLayers(peers[0], old).filter(isShared),
+      hasPeer: true,
+      removed: (removedByTags().get(tags) ?? []).map((host) => listWrittenLayers(host, old)),
+      wasSet: createWasSetTest(old, peers),
+    };
+  };
+}
+
+/** Returns a function that puts the shared layers for a host without a peer together from the old side's tags. */
+function createLayerAssembler(
+  old: Side,
+  renames: TagRenames,
+): (added: ResolvedHost) => readonly Layer[] {
+  const oldNames = new Map([...renames].map(([from, to]) => [to, from]));
+  const { inventory, hosts } = old.resolved;
+  const filesByGroup = once(() =>
+    groupedBy(
+      lastOfEach(hosts.flatMap(listGroupFiles), ({ vars }) => vars),
+      ({ name }) => name,
+    ),
+  );
+  return (added) => {
     const names = added.tags.map(({ name }) => oldNames.get(name) ?? name);
     const oldTags = names
       .flatMap((name) => inventory.tags.get(name) ?? [])
       .sort((left, right) => left.order - right.order);
-    // Lowest first: the group variables in the source of an ordinary inventory, the `vars` of a typed inventory and its
-    // tags, and the old `group_vars` of the groups from which the added host gets such files.
-    const shared = [
+    return [
+      // Lowest first: the group variables in the source of an ordinary inventory,
       ...(old.listInlineLayers?.(names) ?? []),
+      // the `vars` of a typed inventory and of its tags,
       ...listSharedLayers(inventory, oldTags),
+      // and the old `group_vars` of the groups from which the added host gets such files.
       ...unite(listGroupFiles(added), ({ name = '' }) => name).flatMap(
         (name) => filesByGroup().get(name) ?? [],
       ),
     ];
-    return { shared, hasPeer: false, removed: [], wasSet: wasSetOnAny };
   };
 }
 
@@ -277,11 +285,10 @@ function compareVariable(
       ?.winners.at(-1)?.layer;
   return differences(foldValue(old, name), foldValue(current, name), [name]).flatMap(
     (difference) => {
-      const deciding = [
+      const [first, ...rest] = [
         difference.new && findLayer(current, difference.keys),
         difference.old && findLayer(old, difference.keys),
       ].filter((layer) => layer !== undefined);
-      const [first, ...rest] = deciding;
       return first === undefined ? [] : { ...difference, deciding: [first, ...rest] as const };
     },
   );
@@ -299,8 +306,9 @@ function listChanges(
   const changes = new Map<string, SharedChange>();
   for (const [difference, hosts] of hostsByDifference) {
     const change = toChange(difference);
-    if (shownKeys().has(keyOfValues(change))) continue;
-    const key = `${keyOfValues(change)}\n${keyOfPosition(difference.new ?? difference.old)}`;
+    const valuesKey = keyOfValues(change);
+    if (shownKeys().has(valuesKey)) continue;
+    const key = `${valuesKey}\n${keyOfPosition(difference.new ?? difference.old)}`;
     for (const host of hosts) addHost(changes, key, host, () => change);
   }
   return [...changes.values()];

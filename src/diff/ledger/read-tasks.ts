@@ -167,10 +167,10 @@ function spellOutAction(entry: Entry): readonly Entry[] {
     const [, module = '', rest = ''] = /^\s*(\S*)(.*)$/s.exec(value.value) ?? [];
     return [{ ...entry, key: module, value: textAt(value, rest) }, ...delegation];
   }
+  if (value.kind !== 'map') return [entry];
   // The other form is `action: {module: command, cmd: ls}`.
-  const module =
-    value.kind === 'map' ? value.entries.find((part) => part.key === 'module') : undefined;
-  if (value.kind !== 'map' || module?.value.kind !== 'string') return [entry];
+  const module = value.entries.find((part) => part.key === 'module');
+  if (module?.value.kind !== 'string') return [entry];
   const args = { ...value, entries: value.entries.filter((part) => part !== module) };
   return [{ ...entry, key: module.value.value, value: args }, ...delegation];
 }

@@ -51,6 +51,7 @@ export function describeVerdict(
   // side can find.
   const regainedRoles = listNames(selectDoubts(merged, 'regained-role')).length;
   const unseenHostsText = describeUnseenHosts(merged);
+  const effectsText = describeEffects(merged, quote);
   // The sentences about what fails or changes. A sentence that does not apply is false or empty, and is dropped.
   const findings = [
     ...describeFailures(merged, quote),
@@ -58,9 +59,9 @@ export function describeVerdict(
       `${counted(warningCount, 'new warning stops', 'new warnings stop')} the gate`,
     regainedRoles > 0 && `${counted(regainedRoles, 'role is', 'roles are')} now found`,
     describeHostChanges(merged),
-    describeEffects(merged, quote),
+    effectsText,
     // The changes of the inventory are named only if no task or file changes, or if some hosts were not compared.
-    (unseenHostsText !== '' || listEffects(merged).length === 0) &&
+    (unseenHostsText !== '' || effectsText === '') &&
       describeInventoryChanges(merged, verdict, quote),
   ].filter(Boolean);
   const unreadSources = selectDoubts(merged, 'unknown-hosts').flatMap(({ sources }) => sources);
@@ -148,7 +149,7 @@ function describeHostChanges(merged: MergedReview): string {
   return joinWithAnd(counts).replace(/^t/, 'T');
 }
 
-/** Such as `Changes 2 of 13 hosts (web[1:2]), and notifies "Restart nginx"`. */
+/** Such as `Changes 2 of 13 hosts (web[1:2]), and notifies "Restart nginx"`. Empty if no task or file changes. */
 function describeEffects(merged: MergedReview, quote: Quote): string {
   const effects = listEffects(merged);
   if (effects.length === 0) return '';

@@ -89,6 +89,7 @@ function describeTask(merged: MergedReview, sign: Sign, task: JoinedTask): Entry
   // `label` is a word such as "rescue", and `condition` says what a run has yet to decide.
   const [label, condition] = describeWays(uses, merged.isVerbose, editedWhen);
   const namesModule = name !== undefined && countsAsTask(task);
+  const hasStopped = status === 'no longer run';
   const inline = inlineOf(shown);
   const remarks = [
     shown.length < lines.length ? `… and ${lines.length - shown.length} more; -v lists all` : '',
@@ -106,9 +107,9 @@ function describeTask(merged: MergedReview, sign: Sign, task: JoinedTask): Entry
       inline,
       label,
       // "no longer runs  if x" would say that it still runs otherwise.
-      status === 'no longer run' && condition !== '' ? `(it ran ${condition})` : condition,
+      hasStopped && condition !== '' ? `(it ran ${condition})` : condition,
       onlyWith && `only with --tags ${onlyWith.join(',')}`,
-      status === 'no longer run' ? '' : describeNotified(uses),
+      hasStopped ? '' : describeNotified(uses),
       at(task.place),
     ]),
     ...(inline ? [] : shown).map(showLine),
@@ -133,7 +134,8 @@ function countShownLines(task: JoinedTask): number {
 function describeGroup(merged: MergedReview, sign: Sign, group: Group<JoinedTask>): Entry {
   const [first] = group;
   const roles = group.every(({ role }) => role) ? unite(group, ({ role = '' }) => role) : [];
-  const count = counted(countPlaces(group), first.kind === 'play' ? 'play' : 'task');
+  const placeCount = countPlaces(group);
+  const count = counted(placeCount, first.kind === 'play' ? 'play' : 'task');
   const names = group.map((task) =>
     task.name === undefined ? nameModule(task) : `"${shorten(task.name, 40)}"`,
   );
@@ -157,7 +159,7 @@ function describeGroup(merged: MergedReview, sign: Sign, group: Group<JoinedTask
         : []),
       aside(nameSome(names)),
       // Tasks at several places show no place. If they start or stop, they show their playbooks instead.
-      countPlaces(group) === 1
+      placeCount === 1
         ? at(first.place)
         : aside(startsOrStops(first) ? nameSome(group.flatMap(({ playbooks }) => playbooks)) : ''),
     ]),

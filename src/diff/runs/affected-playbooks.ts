@@ -6,6 +6,7 @@
  * since Ansible undoes nothing.
  */
 import { isDeploy } from '../../analysis/catalog/catalog.js';
+import type { Call } from '../../analysis/catalog/model.js';
 import { listPlaybooks } from '../../analysis/file-users/loaded-places.js';
 import { listStops, type Stop } from '../../analysis/catalog/stops.js';
 import { textOf } from '../../analysis/playbooks/fields.js';
@@ -23,6 +24,9 @@ import { latestOf } from '../inventory/pair-lists.js';
 
 /** The playbook of our collection that applies the services of a typed inventory. */
 export const deployPlaybook = 'inventory_script.core.deploy';
+
+/** The `playbook` of the plays that are made up for services, since no file has them. */
+const ofServices = '';
 
 export interface AffectedPlaybook {
   /** Its path, or `deployPlaybook`. */
@@ -42,6 +46,7 @@ export function listAffected(
 ): readonly AffectedPlaybook[] {
   const { sides, compared, writes, skipped } = calls;
   const affected = new Map<string, AffectedPlaybook>();
+  /** Records that a play is affected on some hosts, in each of the playbooks at `paths`. */
   const add = (
     paths: readonly string[],
     play: Play | undefined,
@@ -61,21 +66,18 @@ export function listAffected(
   };
   const playbooksOf = createPlaybookFinder(calls);
   const writtenPaths = new Set(writes.flatMap(({ writes: { new: write } }) => write?.path ?? []));
+  // 1. The tasks that differ. A *call* is a task on one host, on one side.
   for (const difference of listShownDifferences(calls, worded)) {
     const { standIn, host } = difference;
     const { old, new: current } = difference.calls;
-    // A *call* is a task on one host. A removed one has an effect in two cases. It only stood for a failure of a task
-    // that is otherwise skipped (`isIdle`), or another task writes the same file, and that content now takes over.
-    const removalHasEffect =
-      old?.isIdle === true || old?.files.some(({ path }) => writtenPaths.has(path));
-    const call = current ?? (removalHasEffect ? old : undefined);
+    const call = current ?? (old && hasRemovalEffect(old, writtenPaths) ? old : undefined);
     if (call)
       add(playbooksOf(call.step, standIn), current?.step.play, [host], listNeeds(difference));
   }
-  // The edited tasks that every host seems to skip, but may run.
+  // 2. The edited tasks that every host seems to skip, but may run.
   for (const { step, key, hosts } of skipped.flatMap(({ doubtful }) => doubtful))
     if (key === 'new') add(playbooksOf(step), step.play, hosts);
-  // What was not read or compared may affect any playbook of its hosts.
+  // 3. What was not read or compared may affect any playbook of its hosts.
   const unreadHosts = listHostsOfUnread(worded);
   for (const { stops, hosts, standIn } of compared.playbooks) {
     const [first] = stops.new;
@@ -83,7 +85,7 @@ export function listAffected(
     if (first && affectedHosts.length > 0)
       add(playbooksOf(first.step, standIn), undefined, affectedHosts);
   }
-  // If `site.yml` imports an affected `web.yml`, it is affected too, since `web.yml` may not be meant to run alone.
+  // 4. If `site.yml` imports an affected `web.yml`, it is affected too, since `web.yml` may not be meant to run alone.
   // With `--playbook` (`isNamed`), the user has chosen already. Only the playbooks that are `planned` to run count.
   const plannedPaths = new Set(compared.catalogs.new.planned.map(({ playbook }) => playbook));
   const { playbooks, isNamed } = sides.new.project();
@@ -96,6 +98,14 @@ export function listAffected(
   return [...affected.values()].filter(
     ({ path }) => path === deployPlaybook || existsOn(sides.new, path),
   );
+}
+
+/**
+ * Whether a host notices that a call is removed. It does if the call only stood for a failure of a task that is
+ * otherwise skipped (`isIdle`), or if another task writes the same file, whose content now takes over.
+ */
+function hasRemovalEffect({ isIdle, files }: Call, writtenPaths: ReadonlySet<string>): boolean {
+  return isIdle === true || files.some(({ path }) => writtenPaths.has(path));
 }
 
 /**
@@ -118,7 +128,7 @@ function listShownDifferences(
 
 /**
  * Returns a function that gives the playbooks of the new side to which a task (`step`) of either side belongs.
- * `standIn` is set if the task was compared for a made-up host. A task of a service has an empty `playbook`.
+ * `standIn` is set if the task was compared for a made-up host.
  */
 function createPlaybookFinder({
   sides,
@@ -148,17 +158,14 @@ function createPlaybookFinder({
   });
   return ({ run, play }, standIn) => {
     if (standIn === undefined)
-      return run.playbook === '' ? listAppliers() : [playbookByRun.get(run) ?? []].flat();
+      return run.playbook === ofServices ? listAppliers() : [playbookByRun.get(run) ?? []].flat();
     // A play without hosts runs nowhere, unless `add_host` creates some, or the inventory is not known.
     const mayRun = playsWithHosts.has(play) || !areHostsKnown(sides.new);
     return mayRun ? listPlaybooks(project, play).map(({ path }) => path) : [];
   };
 }
 
-/**
- * The tasks and other places of a playbook, with those of the services if it applies them. `listCompared('')` gives
- * those of the services, which have no playbook.
- */
+/** The tasks and other places of a playbook, with those of the services if it applies them. */
 function listStopsOf(
   { compared: { playbooks, catalogs } }: ComparedCalls,
   path: string,
@@ -169,13 +176,16 @@ function listStopsOf(
     );
   const compared = listCompared(path);
   const planned = catalogs.new.planned.filter(({ playbook }) => playbook === path);
-  const ordinary = planned.filter(({ play }) => !isDeploy(play));
+  const playsWithoutDeploy = planned.filter(({ play }) => !isDeploy(play));
   // A playbook that was not compared is affected through the services that it applies, or through an import.
   if (compared.length === 0)
-    return [...ordinary.flatMap((play) => listStops(play.run())), ...listCompared('')];
-  // `ordinary` lacks only the plays of `deployPlaybook`.
-  const appliesServices = ordinary.length < planned.length;
-  return appliesServices ? [...compared, ...listCompared('')] : compared;
+    return [
+      ...playsWithoutDeploy.flatMap((play) => listStops(play.run())),
+      ...listCompared(ofServices),
+    ];
+  // `isDeploy` is true for the plays of `deployPlaybook`.
+  const appliesServices = playsWithoutDeploy.length < planned.length;
+  return appliesServices ? [...compared, ...listCompared(ofServices)] : compared;
 }
 
 /**

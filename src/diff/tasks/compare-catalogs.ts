@@ -83,6 +83,7 @@ export function compareCatalogs(
     // 2. `reach.byRow` has the causes of each row, as a bit mask.
     const filter = createCauseFilter(pair, rows, edits, result);
     const reach = findReach(sides, edits, pair, { rows, filter, isOverLimit });
+    // `pair` supplies the stops, the hosts and the catalogs.
     const aligned = {
       ...pair,
       rows,
@@ -93,6 +94,7 @@ export function compareCatalogs(
     // 3. Evaluate and compare those rows.
     comparePlaybook({
       ...aligned,
+      // `reach` adds the `spread` of the causes over the variables, and `nearRows` if the limit has stopped it.
       ...reach,
       // The causes of each row again, as if the lookups that only Ansible can run read no variable.
       reachWithoutLookups: once(() =>
@@ -145,10 +147,10 @@ function noteCauses({ rows, byRow, edits, result }: PlaybookComparison): void {
   const changedFiles = edits.origins.select(({ kind }) => kind === 'file');
   for (const [index, row] of rows.entries()) {
     const causes = byRow[index] ?? noCauses;
-    if (causes === noCauses && isOnBothSides(row)) continue;
+    const isPaired = isOnBothSides(row);
+    if (causes === noCauses && isPaired) continue;
     for (const { step } of listPresent<Stop>(row)) {
-      if (!isOnBothSides(row) || commonOf(causes, changedFiles) !== noCauses)
-        result.touched.add(step);
+      if (!isPaired || commonOf(causes, changedFiles) !== noCauses) result.touched.add(step);
       result.causes.set(step, causes | (result.causes.get(step) ?? noCauses));
     }
   }
@@ -190,6 +192,7 @@ function compareInLimit(
   // `withoutLookupRows` may drop rows that only a lookup could tie to the change, if the change has shown already.
   const compareAll = (): readonly Difference[] =>
     compareHost(playbook, host, withoutLookupRows(playbook, host, rows));
+  // The limit that is exceeded for this host: `calls`, `guests` or none.
   const limit = result.work.findExceeded(step, host);
   if (limit === undefined) return compareAll();
   if (limit === 'calls' && result.mayStopGate) {
@@ -200,8 +203,8 @@ function compareInLimit(
     return compareAll().filter(result.mayStopGate);
   }
   leaveOut(result, limit, step, host);
-  // The other limit is that for made-up hosts. Past it, such a host is not compared at all.
-  if (limit !== 'calls') return [];
+  // Guests are made-up hosts, which have a limit of their own. Past it, they are not compared at all.
+  if (limit === 'guests') return [];
   const rowsNearEdits = rows.filter((row) => nearRows?.has(itemAt(playbook.rows, row)));
   if (rowsNearEdits.length === 0) return [];
   return compareHost({ ...playbook, mayEvaluate: startNearRows(result) }, host, rowsNearEdits);

@@ -45,14 +45,11 @@ export function findUnreadVariables(
 ): readonly Foldable[] {
   const { project } = files;
   const variables = listVariables(files, hosts);
-  const groups = [
-    ...(hosts?.inventory.listGroups() ?? []).map(({ name }) => name),
-    ...files.listLayers().flatMap(({ kind, name }) => (kind === 'group_vars' ? (name ?? []) : [])),
-  ];
-  const groupNames = new Set(groups.map((name) => name.replaceAll('-', '_')));
+  const groupNames = listGroupNames(files, hosts);
   const isUnread = unreadTester(files);
+  const { installed } = listRoles(project);
   const rolesByPrefix = groupedBy(
-    listRoles(project).installed.map((role): RoleNames => ({
+    installed.map((role): RoleNames => ({
       role,
       defaults: readDefaults(project, role).map(({ key }) => key),
     })),
@@ -60,16 +57,20 @@ export function findUnreadVariables(
   );
   // Whether a host with the variable may run a role that is not installed.
   const missingRoleMayRead = missingReaderTester(project, hosts);
+  // False for a name that belongs to a missing role or to a group, as `web_port` does.
   const mayBelongToRole = (name: string): boolean =>
     name.includes('_') && !isOfMissingRole(project, name) && !startsWithGroup(name, groupNames);
   const findRolesWithPrefix = ({ name }: Variable): RolesOfPrefix | undefined =>
     mayBelongToRole(name) ? rolesByPrefix.get(firstWord(name)) : undefined;
-  // There are three searches. The first is for the variables that have the prefix of the defaults of a role.
+  // A similar name that an installed role reads, and that nothing sets.
+  const findMeant = (name: string): UnsetRead | undefined =>
+    openUnsetReads(files).findSimilar(name);
+
+  // 1. The variables that have the prefix of the defaults of a role.
   const prefixFindings = variables.flatMap((variable) => {
     const roles = findRolesWithPrefix(variable);
     if (roles === undefined || !isUnread(variable)) return [];
-    // A similar name that an installed role reads, and that nothing sets.
-    const meant = openUnsetReads(files).findSimilar(variable.name);
+    const meant = findMeant(variable.name);
     const mayBeRead = missingRoleMayRead(variable);
     const finding = meant
       ? reportMeant(variable, meant, mayBeRead)
@@ -79,25 +80,40 @@ export function findUnreadVariables(
     const isHint = hosts === undefined || (mayBeRead && meant === undefined);
     return { ...finding, diagnostic: hintIf(isHint, finding.diagnostic) };
   });
-  // The second is for the other variables, if a name that is one edit away is read.
+
+  // 2. The other variables, if a name that is one edit away is read.
   const lacksPrefix = (variable: Variable): boolean => findRolesWithPrefix(variable) === undefined;
   const spellingFindings = findMisspelled(files, hosts, variables, lacksPrefix);
   const reportedPlaces = new Set(
     spellingFindings.map((finding) => keyOfSpan(finding.diagnostic.span)),
   );
-  // The third is for a role with too few defaults to show a prefix. The first word of the role's name then serves as
+
+  // 3. The variables of a role with too few defaults to show a prefix. The first word of the role's name then serves as
   // its prefix, but a variable is reported only together with the name that was meant.
-  const roleWords = new Set(listRoles(project).installed.map(({ name }) => firstWord(name)));
+  const roleWords = new Set(installed.map(({ name }) => firstWord(name)));
   const roleNameFindings = variables.flatMap((variable) => {
     const { name, entry } = variable;
     const word = firstWord(name);
     if (!roleWords.has(word) || rolesByPrefix.has(word) || !mayBelongToRole(name)) return [];
     if (hosts === undefined || reportedPlaces.has(keyOfSpan(entry))) return [];
-    const meant = isUnread(variable) && openUnsetReads(files).findSimilar(name);
+    const meant = isUnread(variable) && findMeant(name);
     return meant ? reportMeant(variable, meant, missingRoleMayRead(variable)) : [];
   });
+
   // A finding may have a `pair`: the unread name and the meant one. The findings with the same pair become one.
   return joinPairs(files, [...prefixFindings, ...spellingFindings, ...roleNameFindings]);
+}
+
+/** The groups of the inventory and of `group_vars`, as a variable would spell them: `web_eu` for `web-eu`. */
+function listGroupNames(
+  files: LintedFiles,
+  hosts: ProjectInputs['hosts'] | undefined,
+): ReadonlySet<string> {
+  const groups = [
+    ...(hosts?.inventory.listGroups() ?? []).map(({ name }) => name),
+    ...files.listLayers().flatMap(({ kind, name }) => (kind === 'group_vars' ? (name ?? []) : [])),
+  ];
+  return new Set(groups.map((name) => name.replaceAll('-', '_')));
 }
 
 function firstWord(name: string): string {

@@ -39,30 +39,38 @@ export function doubtBumped(
   bumps: readonly Bump[],
   origins: Origins,
 ): Entries {
-  if (bumps.length === 0) return entries;
-  const byPlace = indexBumpsByPlace(differences, bumps, origins);
-  // Some hosts may reach a task through the bumped role, and others without it, so an entry may be split.
-  const split = <Entry extends FileChange | CallChange>(
-    entry: Entry,
-    doubt: (entry: Entry, change: VersionChange) => Entry,
-  ): readonly Entry[] => {
-    const byHost = byPlace.get(keyOfSpan(entry.span));
-    if (byHost === undefined) return [entry];
-    // An entry without hosts belongs to a play that was compared for the made-up `otherHost`.
-    const comparedHosts = entry.hosts.length === 0 ? [otherHost] : entry.hosts;
-    return Array.from(
-      // `null` is the group of the hosts that get to the task through no bump.
-      groupedBy(comparedHosts, (host) => byHost.get(host) ?? null),
-      ([change, hosts]) => {
-        const part = { ...entry, hosts: hosts.filter((host) => host !== otherHost) };
-        return change === null || isRealFailure(entry, change) ? part : doubt(part, change);
-      },
-    );
-  };
+  const byFolder = new Map(
+    bumps.flatMap(({ change, folders }) => folders.map((path) => [path, change])),
+  );
+  if (byFolder.size === 0) return entries;
+  const byPlace = indexBumpsByPlace(differences, byFolder, origins);
   return {
-    files: entries.files.flatMap((file) => split(file, doubtFile)),
-    tasks: entries.tasks.flatMap((task) => split(task, doubtTask)),
+    files: entries.files.flatMap((file) => splitByBump(file, byPlace, doubtFile)),
+    tasks: entries.tasks.flatMap((task) => splitByBump(task, byPlace, doubtTask)),
   };
+}
+
+/**
+ * Applies `doubt` to an entry for the hosts that a bump touches. Some hosts may reach a task through the bumped role,
+ * and others without it, so one entry may become several.
+ */
+function splitByBump<Entry extends FileChange | CallChange>(
+  entry: Entry,
+  byPlace: BumpsByPlace,
+  doubt: (entry: Entry, change: VersionChange) => Entry,
+): readonly Entry[] {
+  const byHost = byPlace.get(keyOfSpan(entry.span));
+  if (byHost === undefined) return [entry];
+  // An entry without hosts belongs to a play that was compared for the made-up `otherHost`.
+  const comparedHosts = entry.hosts.length === 0 ? [otherHost] : entry.hosts;
+  return Array.from(
+    // `null` is the group of the hosts that get to the task through no bump.
+    groupedBy(comparedHosts, (host) => byHost.get(host) ?? null),
+    ([change, hosts]) => {
+      const part = { ...entry, hosts: hosts.filter((host) => host !== otherHost) };
+      return change === null || isRealFailure(entry, change) ? part : doubt(part, change);
+    },
+  );
 }
 
 /** A failure depends only on the new side, so it is certain if the installed `copy` has the new version. */
@@ -73,23 +81,23 @@ function isRealFailure({ status }: FileChange | CallChange, { copy }: VersionCha
 /** Maps the real path of each folder of a bumped role or collection to its bump. */
 type BumpsByFolder = ReadonlyMap<string, VersionChange>;
 
+/** Maps the place of a task, and then a host, to the bump that puts the task in doubt there. */
+type BumpsByPlace = ReadonlyMap<string, ReadonlyMap<string, VersionChange>>;
+
 /**
- * Maps the place of a task, and then a host, to the bump that puts the task in doubt there. A `Difference` is one task
- * on one host, with its call of a module on each side. The `step` of a call is its position in the play.
+ * A `Difference` is one task on one host, with its call of a module on each side. The `step` of a call is its position
+ * in the play.
  */
 function indexBumpsByPlace(
   differences: readonly Difference[],
-  bumps: readonly Bump[],
+  byFolder: BumpsByFolder,
   origins: Origins,
-): ReadonlyMap<string, ReadonlyMap<string, VersionChange>> {
-  const byFolder = new Map(
-    bumps.flatMap(({ change, folders }) => folders.map((path) => [path, change])),
-  );
+): BumpsByPlace {
   const findBumpAround = oncePerObject((step: Step) =>
     findBump(byFolder, step, listEnclosingPaths(step)),
   );
   const byPlace = new Map<string, Map<string, VersionChange>>();
-  for (const difference of byFolder.size === 0 ? [] : differences)
+  for (const difference of differences)
     for (const call of listPresent(difference.calls)) {
       const change =
         findBumpAround(call.step) ?? findBumpOfOldValues(byFolder, difference, origins);

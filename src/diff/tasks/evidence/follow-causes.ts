@@ -8,8 +8,8 @@
  * - `overridden`: the tasks that read it get a value from a file that is not edited.
  * - `equal`: the tasks that read it do the same as before.
  *
- * `Causes` is a set of changed variables and files as a bit mask, and `origins` lists what the bits stand for. A
- * *visit* is one host at a task that may read one of them.
+ * The changed variables and files are the *causes*. A set of them is a bit mask, and `origins` says what the bits stand
+ * for. A *visit* is one host at a task that may read one of them.
  */
 import { resolve } from 'node:path';
 import type { Call } from '../../../analysis/catalog/model.js';
@@ -19,11 +19,12 @@ import { oncePerObject, memo } from '../../../base/data/memo.js';
 import { entriesOf } from '../../../formats/yaml/look-up.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { listParts } from '../../../formats/yaml/walk.js';
-import { concatBoth, mapBoth, sideKeys, type Both } from '../../model/both.js';
+import { concatBoth, listPresent, mapBoth, sideKeys, type Both } from '../../model/both.js';
 import type { Evidence, Finding } from '../../model/evidence.js';
+import { unite } from '../../model/lists.js';
 import type { Change } from '../../model/model.js';
 import { type PlaySide, areHostsKnown, realPathOn, parseOn } from '../../plays/play-side.js';
-import { type Causes, type Origin, unionOf } from '../reach/causes.js';
+import { type Origin, type Origins, unionOf } from '../reach/causes.js';
 import { findUnfollowed, type CatalogDiff } from '../differences.js';
 import { type EditedFile, type Edits, listVariableNames } from '../reach/edits.js';
 import { findingOf, judgeVisits, listVisits, isRunAt, type Visit } from './visits.js';
@@ -47,25 +48,9 @@ export function followCauses(
 ): Pick<Evidence, 'variables' | 'files' | 'renderings'> {
   const { origins } = edits;
   // A cause that the comparison has not followed to its end counts as one that makes a difference.
-  const differingCauses =
-    findUnfollowed(compared, origins) | unionOf(compared.differences.map(({ causes }) => causes));
-  /**
-   * The hosts and tasks that any of these causes reaches. A cause may count for only some hosts, as an edit in
-   * `host_vars` does, and `origins.ofHost` gives those that count for one host.
-   */
-  const visitsOf = (causes: Causes): Both<readonly Visit[]> =>
-    mapBoth(compared.reached, (byStep, key) =>
-      [...byStep.keys()].flatMap((step) => {
-        const reaching = (compared.causes.get(step) ?? 0n) & causes;
-        return reaching === 0n
-          ? []
-          : listVisits(compared, key, step).filter(
-              ({ host }) => (reaching & origins.ofHost(host)) !== 0n,
-            );
-      }),
-    );
-  const causesNamed = (kinds: readonly Origin['kind'][], name: string): Causes =>
-    origins.select((origin) => kinds.includes(origin.kind) && origin.name === name);
+  const differingOrigins = origins.list(
+    findUnfollowed(compared, origins) | unionOf(compared.differences.map(({ causes }) => causes)),
+  );
   const editedPaths = new Set(edits.files.flatMap(({ paths }) => [paths.old, paths.new]));
   const hasRealHosts = areHostsKnown(sides.new);
 
@@ -74,14 +59,14 @@ export function followCauses(
   const unprovenNames = new Set(hasRealHosts ? [] : edits.changedVariables);
   const shownNames = [
     ...changes.flatMap(listVariableNames).filter((name) => !unprovenNames.has(name)),
-    ...origins.list(differingCauses).flatMap(({ kind, name }) => (kind === 'variable' ? name : [])),
+    ...differingOrigins.flatMap(({ kind, name }) => (kind === 'variable' ? name : [])),
   ];
   // The variables that the review shows get `differs`. `memo` leaves these alone, and follows each other changed
   // variable to its readers.
   const variables = new Map(shownNames.map((name) => [name, findingOf('differs')]));
   for (const { name } of origins.list(origins.select(({ kind }) => kind === 'variable')))
     memo(variables, name, () =>
-      followVariable(sides, name, visitsOf(causesNamed(['variable'], name)), editedPaths),
+      followVariable(sides, name, listVisitsOf(compared, origins, 'variable', name), editedPaths),
     );
 
   const shownPaths = new Set(
@@ -93,23 +78,45 @@ export function followCauses(
   const files = new Map<string, Finding>();
   const renderings = mapBoth(sides, () => new Map<string, string>());
   for (const file of edits.files) {
-    // A `near file` or `far file` is the same file, where it only fits a name that a task computes.
-    const causes = causesNamed(['file', 'near file', 'far file'], file.name);
-    const paths = [file.paths.old, file.paths.new];
+    const paths = listPresent(file.paths);
     const isShown =
-      (causes & differingCauses) !== 0n ||
+      // The kinds `near file` and `far file` are the same file, where it only fits a name that a task computes.
+      differingOrigins.some(({ kind, name }) => kind.endsWith('file') && name === file.name) ||
       paths.some((path) => shownPaths.has(path)) ||
       setsDifferingVariable(sides, file, variables);
     // A file that the review shows needs no following. The exception is a template (`content`) if the hosts are made
     // up: its `renderings` then serve to find the edited lines that were never rendered.
     const isFollowed = !isShown || (!hasRealHosts && file.kind === 'content');
     const followed = isFollowed
-      ? followFile(sides, file, visitsOf(causesNamed(['file'], file.name)), renderings)
+      ? followFile(sides, file, listVisitsOf(compared, origins, 'file', file.name), renderings)
       : undefined;
     const finding = isShown ? findingOf('differs') : followed;
     if (finding) for (const path of paths) files.set(path, finding);
   }
   return { variables, files, renderings };
+}
+
+/**
+ * The visits that one changed variable or file reaches. It may count for only some hosts, as an edit in `host_vars`
+ * does, and `origins.ofHost` gives the causes that count for one host.
+ */
+function listVisitsOf(
+  compared: CatalogDiff,
+  origins: Origins,
+  kind: Origin['kind'],
+  name: string,
+): Both<readonly Visit[]> {
+  const causes = origins.select((origin) => origin.kind === kind && origin.name === name);
+  return mapBoth(compared.reached, (byStep, key) =>
+    [...byStep.keys()].flatMap((step) => {
+      const reaching = (compared.causes.get(step) ?? 0n) & causes;
+      return reaching === 0n
+        ? []
+        : listVisits(compared, key, step).filter(
+            ({ host }) => (reaching & origins.ofHost(host)) !== 0n,
+          );
+    }),
+  );
 }
 
 /** For a variable that causes no difference: its readers are skipped, get another value, or make equal calls. */
@@ -121,6 +128,7 @@ function followVariable(
 ): Finding {
   const allVisits = concatBoth(visits);
   if (allVisits.length === 0) return findingOf('unread');
+  // `judgeVisits` gives `skipped` or `equal`. What is left is to tell `overridden` from `equal`.
   const finding = judgeVisits(allVisits);
   /** Whether a task that runs may get the value from an edited file. */
   const mayGetEditedValue = (['new', 'old'] as const).some((key) => {
@@ -171,11 +179,11 @@ function followFile(
     const isUsed = oncePerObject((used: Call['used']) =>
       [...used].some((path) => realPathOn(side, resolve(side.root, path)) === paths[key]),
     );
-    const writes = new Set(visits[key].flatMap(({ calls }) => calls.flatMap((call) => call.files)));
-    const texts = [...writes].flatMap(({ content, used }) =>
+    const writes = unite(visits[key], ({ calls }) => calls.flatMap((call) => call.files));
+    const texts = unite(writes, ({ content, used }) =>
       content.kind === 'text' && isUsed(used) ? textOf(content.segments) : [],
     );
-    if (texts.length > 0) renderings[key].set(paths[key], [...new Set(texts)].join('\n'));
+    if (texts.length > 0) renderings[key].set(paths[key], texts.join('\n'));
   }
   const allVisits = concatBoth(visits);
   return allVisits.length === 0 ? undefined : judgeVisits(allVisits);

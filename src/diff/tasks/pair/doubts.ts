@@ -8,7 +8,8 @@
  * them. A variable must also have another value at the task.
  *
  * The code looks at one `Call`, the task as one host runs it. It picks the suspects from the call's `causes`: a bit
- * mask of the changed things that may reach it, which `origins.list` turns into kinds and names.
+ * mask of the changed things that may reach it, which `origins.list` turns into kinds and names. The `spread`
+ * says which causes reach each *word*: a variable, or another thing that a task can read, such as `file motd.txt`.
  */
 import { basename, dirname } from 'node:path';
 import { findVariableReads, isOpaque } from '../../../analysis/catalog/compared-calls.js';
@@ -44,7 +45,7 @@ const maxNamed = 4;
 /** How many further variables are evaluated in search of one that differs, if none of the first ones does. */
 const maxEvaluated = 300;
 
-/** Returns the names of the suspects. `causes` are those that reach the calls on this host. */
+/** Returns the names of the suspects, each once. `causes` are those that reach the calls on this host. */
 export function findSuspects(
   playbook: PlaybookComparison,
   calls: Both<Call>,
@@ -62,7 +63,7 @@ export function findSuspects(
   const suspects = result.work.searchDoubts(() => listSuspects(playbook, calls, host, causes));
   // The search is not run once the limit on such work is spent. `leaveOut` then notes that the host was not compared.
   if (suspects === undefined) leaveOut(result, 'calls', step, host);
-  return suspects ?? [];
+  return [...new Set(suspects)];
 }
 
 /** The suspects in three parts: variables of this host, files, and what the call may read from other hosts. */
@@ -77,7 +78,7 @@ function listSuspects(
     .list(causes)
     .flatMap((origin) => (isSuspectFile(playbook, calls, host, origin) ? origin.name : []));
   const readCauses = selectReadCauses(playbook, calls.new, causes);
-  if (readCauses === noCauses) return [...new Set(suspectFiles)];
+  if (readCauses === noCauses) return suspectFiles;
   // `fromOthers` selects the causes that the call may read from other hosts, as through `hostvars`. The groups and
   // inventory variables among them are suspects without being evaluated. A role or file that was not read gets no such
   // suspects.
@@ -86,7 +87,7 @@ function listSuspects(
     .filter(({ kind, isOfPlay }) => kind === 'group' || (kind === 'variable' && !isOfPlay))
     .map(({ kind, name }) => (kind === 'group' ? `groups.${name}` : name));
   const suspectVariables = listSuspectVariables(playbook, calls, host, readCauses);
-  return [...new Set([...suspectVariables, ...suspectFiles, ...ofOtherHosts])];
+  return [...suspectVariables, ...suspectFiles, ...ofOtherHosts];
 }
 
 /** Whether the call stands for a whole role or file of tasks that was not read. */
@@ -117,8 +118,7 @@ function findPickedCauses({ edits, spread }: PlaybookComparison, code: string): 
       ({ pattern }) => pattern,
     );
     if (patterns.length === 0 || !patterns.every(hasFixedText)) return undefined;
-    // `spread.words` has all that the change may affect: the names of variables, and entries such as `group web`, which
-    // the regular expression leaves out.
+    // The regular expression keeps the names of variables, and drops words such as `group web`.
     const names = [...spread.words].filter(
       (word) => /^\w+$/.test(word) && patterns.some((pattern) => fitsPattern(pattern, word)),
     );
@@ -164,8 +164,8 @@ function isOnlyLoaded(
   return (
     (kind === 'tasks' || (kind === 'variables' && hidden === undefined)) &&
     [paths.old, paths.new]
-      // The *word* of a path is the key under which the variables and tasks that name the file are indexed.
       .map(wordOfPath)
+      // `readersOf` gives the variables whose values name the file.
       .every((word) => spread.readersOf(word).size === 0 && !listWordsOfTasks(rows).has(word))
   );
 }
@@ -256,13 +256,8 @@ function listSuspectVariables(
   );
   // An edit of a task, as of its `vars`, may change the variables of a role or template that was not read.
   const hasUnreadPart = isUnreadCode(calls.new) || listUnrendered(calls.new).length > 0;
-  if (hasUnreadPart && changedThings.some(({ kind }) => kind === 'task')) {
-    // The maps of variables that plays, roles and tasks give the step, in two levels of precedence.
-    const layers = mapBoth(calls, ({ step }) => listLayersAt(step, host));
-    const mapsAt = (level: 'below' | 'above'): Both<readonly MapNode[]> =>
-      mapBoth(layers, (ofSide) => ofSide[level].map(({ vars }) => vars));
-    pushAll(editedNames, findChangedInMaps(mapsAt('below'), mapsAt('above')));
-  }
+  if (hasUnreadPart && changedThings.some(({ kind }) => kind === 'task'))
+    pushAll(editedNames, listEditedAround(calls, host));
   const hasOtherValue = (name: string): boolean => {
     // `traceName` gives what the variable is made of at the task, and the digest makes that comparable.
     const values = mapBoth(calls, ({ step }, key) =>
@@ -286,12 +281,25 @@ function listSuspectVariables(
   return untried.length > maxEvaluated ? firstEdited : [];
 }
 
+/** The variables that differ in the maps which the play, the roles and the tasks around a call give it. */
+function listEditedAround(calls: Both<Call>, host: string): readonly string[] {
+  const layers = mapBoth(calls, ({ step }) => listLayersAt(step, host));
+  // These maps rank either below or above the variables of the inventory.
+  const mapsAt = (level: 'below' | 'above'): Both<readonly MapNode[]> =>
+    mapBoth(layers, (ofSide) => ofSide[level].map(({ vars }) => vars));
+  return findChangedInMaps(mapsAt('below'), mapsAt('above'));
+}
+
 /**
  * The variables at which a difference can start: those that are edited or set by a task, and those that read a changed
  * file, a group or another host. Any other variable differs only if one of these does.
  *
- * With a changed `port` and `url: "x:{{ port }}"`, both are among the `variables` of the spread. Only `port` is among its
- * `entrances`, the words that have a cause of their own.
+ * With an edited `motd.txt`, a changed `port`, `url: "x:{{ port }}"` and `motd: "{{ lookup('file', 'motd.txt') }}"`,
+ * the result is `port` and `motd`. The spread then has:
+ *
+ *     entrances    port, file motd.txt     what has a cause of its own
+ *     variables    port, url, motd         the variables that the causes reach
+ *     words        all of these, and the forms in which other hosts read the variables
  */
 const listStartingVariables = oncePerObject(
   ({ words, variables, entrances, readersOf }: Spread) => {

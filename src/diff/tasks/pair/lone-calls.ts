@@ -41,15 +41,16 @@ export function openLoneCalls(
   host: string,
   pairs: readonly CallPair[],
 ): (calls: Difference['calls']) => Explanation {
+  // What each side has for this host, as far as it can explain a lone call.
   const bySide = mapBoth(playbook.catalogs, (catalog, key) => {
-    const lone = listUnpaired(pairs, key).map(({ call }) => call);
+    const loneCalls = listUnpaired(pairs, key).map(({ call }) => call);
     const isRoleOfHost = ({ step }: Stop): boolean =>
       step.kind === 'role' && catalog.hasHost(host) && getsTo(step, host) !== 'no';
     return {
       /** What only this side could not read. A call with a `gap` is a placeholder for such a role or file. */
-      gaps: lone.flatMap(({ gap }) => gap ?? []),
-      /** The plays that the host runs only on this side. */
-      plays: new Set(lone.flatMap(({ module, step }) => (module === 'play' ? step.run : []))),
+      gaps: loneCalls.flatMap(({ gap }) => gap ?? []),
+      /** The plays that the host runs only on this side. The start of a play is a call of the made-up module `play`. */
+      plays: new Set(loneCalls.flatMap(({ module, step }) => (module === 'play' ? step.run : []))),
       /** The tasks that both sides call, and that this side runs only if their role has not run yet. */
       repeatedTasks: new Set(
         pairs
@@ -75,12 +76,12 @@ export function openLoneCalls(
     // The role that the call is in. A placeholder has the name of the role or file that could not be read.
     const role = call.gap?.name ?? step.use?.role.name;
     const isRoleOnOtherSide = role !== undefined && otherSide.roles().has(role);
-    // The old side lacks a role that the new side has. The role's tasks are shown as added, so the call that stood for
-    // the missing role is not shown as removed.
+    // A role was missing, and is now found. Its tasks are shown as added, so the placeholder for the missing role is
+    // not shown as removed.
     if (key === 'old' && call.gap?.kind === 'missing-role' && isRoleOnOtherSide)
       return { hiddenBy: role, editedCondition };
-    // The call may only look lone because the other side could not read its role or file. A role that only the old side
-    // lacks is no such excuse, since its tasks are shown as added.
+    // The call may only look lone because the other side could not read its role or file. A role that was missing on
+    // the old side does not hide a new call, since its tasks are shown as added.
     const hiddenBy = otherSide.gaps.find(
       (gap) => (key === 'old' || gap.kind !== 'missing-role') && liesInUnread(gap, step),
     )?.name;
