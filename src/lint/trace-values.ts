@@ -62,18 +62,18 @@ export function* traceValues({
     overriddenBy: new Map(),
     reached: new Set(),
   };
-  // Judges one sequence on one host, and records the result in `marks`.
-  const markValues = valueMarker(marks);
+  const judgeSequence = valueMarker(marks);
   const markAsNeeded = (entries: readonly Entry[]): void => {
     for (const entry of entries) marks.wins.add(entry);
   };
   for (const tag of inventory.tags.values()) markAsNeeded(listAmendedDefaults(tag));
-  const isOverridden = overrideTester(inventory);
+  const ignoresWrittenValues = createIgnoredValuesTest(inventory);
   // The keys of the judged sequences. Hosts with further tags have the same key if those tags lack the variable.
   const seenSequences = new Set<string>();
   const layerIds = new Map<MapNode, number>();
   // Hosts with equal tags share one array of them.
   for (const [tags, members] of groupedBy(hosts, (host) => host.tags)) {
+    // The maps of variables that all these hosts get: the `vars` of the inventory, and those of the tags.
     const layers = listSharedLayers(inventory, tags);
     for (const { vars } of layers) marks.reached.add(vars);
     const sequences = sequencesOf(layers, layerIds);
@@ -83,12 +83,12 @@ export function* traceValues({
       if (seenSequences.has(key)) continue;
       // A host that gets the value from its tags as it is.
       const receiver = members.find(
-        (host) => !isOverridden(host, name) && !setsVariable(host.host.definition, name),
+        (host) => !ignoresWrittenValues(host, name) && !setsVariable(host.host.definition, name),
       );
       if (receiver === undefined) recordOverride(members[0], name, ranks, marks);
       else {
         seenSequences.add(key);
-        markValues(ranks, receiver.host.name);
+        judgeSequence(ranks, receiver.host.name);
       }
     }
     // Then come the sequences that end with the `vars` of a host.
@@ -96,9 +96,9 @@ export function* traceValues({
       if (vars === undefined) continue;
       marks.reached.add(vars);
       for (const entry of vars.entries) {
-        const receiver = definedHosts.find((host) => !isOverridden(host, entry.key));
+        const receiver = definedHosts.find((host) => !ignoresWrittenValues(host, entry.key));
         if (receiver !== undefined)
-          markValues([...(sequences.get(entry.key)?.ranks ?? []), [entry]], receiver.host.name);
+          judgeSequence(endWithHostValue(sequences, entry), receiver.host.name);
       }
       yield undefined;
     }
@@ -131,11 +131,16 @@ export function* sequencesNamed(
     }
     for (const { vars } of byDefinition(members).keys()) {
       for (const entry of entriesOf(vars))
-        ranksByName.get(entry.key)?.push([...(sequences.get(entry.key)?.ranks ?? []), [entry]]);
+        ranksByName.get(entry.key)?.push(endWithHostValue(sequences, entry));
     }
     yield undefined;
   }
   return ranksByName;
+}
+
+/** The sequence of a variable that a host sets itself: the values that the host inherits, and then its own `entry`. */
+function endWithHostValue(sequences: ReadonlyMap<string, Sequence>, entry: Entry): readonly Rank[] {
+  return [...(sequences.get(entry.key)?.ranks ?? []), [entry]];
 }
 
 /** Groups the hosts that have `vars` by their definition, which the hosts of a range share. */
@@ -208,7 +213,9 @@ function setsVariable({ vars }: HostDefinition | Tag, name: string): boolean {
  *   on purpose.
  * - An expression overrides them, and no expression reads them.
  */
-function overrideTester(inventory: Inventory): (host: ResolvedHost, name: string) => boolean {
+function createIgnoredValuesTest(
+  inventory: Inventory,
+): (host: ResolvedHost, name: string) => boolean {
   const isRead = createReadTest(inventory);
   return (host, name) => {
     if (name.startsWith('ansible_') && isMeantToLose(host, name)) return true;

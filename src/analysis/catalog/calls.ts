@@ -64,10 +64,12 @@ export function listCalls(
   const { step, host, engine } = taskJob;
   if (step.task.action.startsWith('import_') || !mayReach(step, host)) return [];
   const job: Job = { ...taskJob, isWanted, onlyArguments, explainsSkips, named: nameTask(taskJob) };
+  // `engine.evaluate` gives undefined if the templates need too much work.
+  const reportLimit = (what: 'task' | 'loop'): readonly Entry[] => [
+    exceededLimit(step, `a ${what} exceeds the limits on the work of templates`),
+  ];
   const withinLimits = (list: () => readonly Entry[]): readonly Entry[] =>
-    engine.evaluate(list) ?? [
-      exceededLimit(step, 'a task exceeds the limits on the work of templates'),
-    ];
+    engine.evaluate(list) ?? reportLimit('task');
   const taskDoubts = findTaskDoubts(step, host);
   // Without a list of doubts, the task is certainly skipped: by a false `when`, or for a reason such as its tags.
   // The `true` tells `skipFor` that the condition is false for all items.
@@ -90,8 +92,7 @@ export function listCalls(
   ];
   // `observe` gives the items as its `result`, and notes on why a run may have others.
   const observed = engine.evaluate(() => engine.observe(() => readItems(job, step, host)));
-  if (observed === undefined)
-    return [exceededLimit(step, 'a loop exceeds the limits on the work of templates')];
+  if (observed === undefined) return reportLimit('loop');
   const { passes } = observed.result;
   if (passes.length === 0) return skip(job, { kind: 'empty loop' });
   const loop = {

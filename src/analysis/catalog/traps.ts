@@ -84,15 +84,17 @@ export function listTraps(
     : [];
   const entries = plays.flatMap((play) => play.entries);
   const calls = entries.filter(isCall);
+  // The plays of one run of a playbook share their `state`.
+  const playsByRun = [...groupedBy(plays, ({ start }) => start?.step.run.state).values()];
   const maySuppressHandlers =
     flags.skipTags.includes('always') && calls.some(({ step }) => step.isHandler);
   return [
     ...findUnmatchedTags(flags, steps),
-    ...findIncludes(flags, steps, host),
+    ...findMistaggedIncludes(flags, steps, host),
     ...(filtersByTags
-      ? [...findSkippedSetters(flags, steps, entries), ...findSkippedGathering(plays)]
+      ? [...findSkippedSetters(flags, steps, entries), ...playsByRun.flatMap(findSkippedGathering)]
       : []),
-    ...calls.flatMap((call) => findNever(flags, call)),
+    ...calls.flatMap((call) => findRunDespiteNever(flags, call)),
     ...calls.flatMap((call) => findOutsideLimit(catalog, call)),
     ...(maySuppressHandlers ? [{ kind: 'suppressed handlers' } as const] : []),
   ];
@@ -115,7 +117,11 @@ function findUnmatchedTags(
  * `--tags` may select the include and none of its tasks. It may also select tasks but not their include, so that they
  * do not run.
  */
-function findIncludes(flags: RunFlags, steps: readonly Step[], host: string): readonly Trap[] {
+function findMistaggedIncludes(
+  flags: RunFlags,
+  steps: readonly Step[],
+  host: string,
+): readonly Trap[] {
   const isDynamic = ({ task }: Step): boolean =>
     /^include_(?:tasks|role)$/.test(task?.action ?? '');
   const isAskedFor = (step: Step): boolean =>
@@ -204,51 +210,50 @@ function findSkippedSetters(
 
 /** The last task before a step that sets a variable: a `set_fact`, an `include_vars`, or one of `registering`. */
 function findLastSetter(
-  { time, run }: Step,
+  reader: Step,
   name: string,
   registering: readonly Step[],
 ): Step | undefined {
+  const { state } = reader.run;
   // The `include_vars` tasks that may load a readable file with the name. `guesses` gives all that such a task may
   // load, judged from its text.
-  const loads = run.state.loaded
+  const loads = state.loaded
     .find([name])
     .filter(({ guesses }) =>
       guesses(noHost).some((readFiles) => readFiles([name]).some(({ isUnread }) => !isUnread)),
     );
   // The `set_fact` tasks that have the name as an argument.
-  const facts = run.state.facts.find([name]).filter(({ step }) => nodeAt(step.task?.args, name));
-  // Steps with the same `state` belong to one run of a playbook.
+  const facts = state.facts.find([name]).filter(({ step }) => nodeAt(step.task?.args, name));
   return [...registering, ...[...facts, ...loads].map(({ step }) => step)]
-    .filter((step) => step.run.state === run.state && step.time < time)
+    .filter((step) => runsBefore(step, reader))
     .sort((left, right) => left.time - right.time)
     .at(-1);
 }
 
+/** Whether a step comes before another in the same run of a playbook. */
+function runsBefore(step: Step, later: Step): boolean {
+  return step.run.state === later.run.state && step.time < later.time;
+}
+
 /**
- * For each run of a playbook, names the first task that reads a fact after the tags have skipped gathering, and before
- * anything has gathered.
+ * Takes the plays of one run of a playbook. Names the first task that reads a fact after the tags have skipped
+ * gathering, and before anything has gathered.
  */
-function findSkippedGathering(plays: readonly PlayEntries[]): readonly Trap[] {
-  return [...groupedBy(plays, ({ start }) => start?.step.run.state).values()].flatMap(
-    (ofRun): Trap | [] => {
-      let skipped: { readonly flag: string; readonly span: Span } | undefined;
-      for (const { start, span, entries } of ofRun) {
-        // `gathers`, `off` if the play does not ask for facts, or else the flag that skips its gathering.
-        const gathering = start ? findGathering(start) : 'off';
-        if (gathering === 'gathers') return [];
-        if (gathering !== 'off') skipped ??= { flag: gathering, span };
-        for (const reader of entries.filter(isCall)) {
-          if (/^(?:setup|gather_facts)$/.test(reader.module)) return [];
-          if (skipped === undefined) continue;
-          const fact = inputsOfCall(reader).find(
-            ({ kind, name }) => kind === 'unset' && isFact(name),
-          );
-          if (fact) return { kind: 'skipped gathering', reader, name: fact.name, ...skipped };
-        }
-      }
-      return [];
-    },
-  );
+function findSkippedGathering(plays: readonly PlayEntries[]): Trap | [] {
+  let skipped: { readonly flag: string; readonly span: Span } | undefined;
+  for (const { start, span, entries } of plays) {
+    // `gathers`, `off` if the play does not ask for facts, or else the flag that skips its gathering.
+    const gathering = start ? findGathering(start) : 'off';
+    if (gathering === 'gathers') return [];
+    if (gathering !== 'off') skipped ??= { flag: gathering, span };
+    for (const reader of entries.filter(isCall)) {
+      if (/^(?:setup|gather_facts)$/.test(reader.module)) return [];
+      if (skipped === undefined) continue;
+      const fact = inputsOfCall(reader).find(({ kind, name }) => kind === 'unset' && isFact(name));
+      if (fact) return { kind: 'skipped gathering', reader, name: fact.name, ...skipped };
+    }
+  }
+  return [];
 }
 
 /**
@@ -259,7 +264,7 @@ function findSkippedGathering(plays: readonly PlayEntries[]): readonly Trap[] {
  *       block:
  *         - {command: wipe, tags: [never, reset]}   # `--tags reset` runs it as intended
  */
-function findNever(flags: RunFlags, reader: Call): readonly Trap[] {
+function findRunDespiteNever(flags: RunFlags, reader: Call): readonly Trap[] {
   const { step, tags } = reader;
   if (!tags.includes('never') || step.isHandler || step.task === undefined) return [];
   const tagsOutermostFirst = [...step.scope.keywords, step.node].map((owner) =>
@@ -281,14 +286,13 @@ function findNever(flags: RunFlags, reader: Call): readonly Trap[] {
 function findOutsideLimit(catalog: Catalog, reader: Call): readonly Trap[] {
   const limit = catalog.interpreter.flags?.limit;
   if (limit === undefined) return [];
-  const { run, time } = reader.step;
   const isSetOnlyByRun = (name: string): boolean =>
-    isFact(name) || run.state.facts.find([name]).length > 0;
+    isFact(name) || reader.step.run.state.facts.find([name]).length > 0;
   /** Whether an earlier task may have given the host facts through `delegate_facts`. */
   const mayHaveDelegatedFacts = (host: string): boolean => {
     const byTarget = indexDelegatedFacts(catalog);
     return [host, anyHost].some((target) =>
-      byTarget.get(target)?.some(({ step }) => step.run.state === run.state && step.time < time),
+      byTarget.get(target)?.some(({ step }) => runsBefore(step, reader.step)),
     );
   };
   // The `text` of an unset input is the host in whose `hostvars` the name was missed.

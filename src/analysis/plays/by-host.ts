@@ -83,7 +83,7 @@ export function createSharing(isShared = true): Sharing {
   const keptOfAllComputations: Kept<unknown>[] = [];
   // The list that collects the questions of the running computation. While it is undefined, they are dropped.
   let openQuestions: Asked[] | undefined;
-  const runShallow = createDepthLimiter();
+  const runWithDepthLimit = createDepthLimiter();
   // Runs `compute`, and collects its questions in `into`.
   const runRecording = <T>(into: Asked[] | undefined, compute: ByHost<T>, host: string): T => {
     const outer = openQuestions;
@@ -101,13 +101,14 @@ export function createSharing(isShared = true): Sharing {
     return { asked: questions, result: runRecording(questions, compute, host) };
   };
   const apart: Sharing['apart'] = (compute) => runRecording(undefined, compute, '');
-  const share: Sharing['share'] = <T>(plain: ByHost<T>, keyOf?: (result: T) => string) => {
+  const share: Sharing['share'] = <T>(unshared: ByHost<T>, keyOf?: (result: T) => string) => {
     const kept: Kept<T> = { first: undefined, results: undefined };
-    const compute = keyOf ? withEqualResults(plain, keyOf) : plain;
+    const compute = keyOf ? withEqualResults(unshared, keyOf) : unshared;
     keptOfAllComputations.push(kept);
     const resultOf = (host: string): T => {
       if (!isSameForAll(kept) && kept.results?.has(host) !== true)
-        runShallow(() => {
+        // The host is new. The search for its case asks questions too, which `apart` hides from the caller.
+        runWithDepthLimit(() => {
           const result = apart(() => findOrAddCase(kept, host, () => runCase(compute, host)));
           // The very first case may just have shown that no host needs an entry of its own.
           if (!isSameForAll(kept)) (kept.results ??= new Map()).set(host, result);

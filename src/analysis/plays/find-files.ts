@@ -42,13 +42,12 @@ interface LookupResult extends Found {
 
 /** The files that an include, `template` or `copy` names. `written` is the name before its templates are evaluated. */
 export function findNamed(step: Step, variables: Variables, written: string): Found {
-  const search = followLookupCall(step, variables, written);
+  const search = findByLookupCall(step, variables, written);
   if (search !== undefined) return search;
-  const { project } = step.run;
   return joinFound(
     resolveName(variables, written, step.node).map((name) => {
       const located = locateAt(step, subfolderOf(step), name, step.task);
-      return { ...located, gap: noteUnlocated(project, located, { ...name, written }, step.node) };
+      return { ...located, gap: noteGap(step, located, name, written) };
     }),
   );
 }
@@ -88,6 +87,11 @@ function locateAt(step: Step, subfolder: string, name: ResolvedName, task?: Task
   );
 }
 
+/** Records a gap if a name leads to nothing readable, or may lead to more than the `located` files. */
+function noteGap(step: Step, located: Found, name: ResolvedName, written: string): Gap | undefined {
+  return noteUnlocated(step.run.project, located, { ...name, written }, step.node);
+}
+
 /** Joins the results of several possible names. The files are known only if all names lead to the same. */
 function joinFound(results: readonly Found[]): Found {
   const paths = [...new Set(results.flatMap((result) => result.paths))];
@@ -104,7 +108,7 @@ export function findSearch(
   variables: Variables,
   written: string,
 ): LookupResult | undefined {
-  const search = followLookupCall(step, variables, written);
+  const search = findByLookupCall(step, variables, written);
   return search?.gap ? undefined : search;
 }
 
@@ -114,7 +118,7 @@ export function findFirst(step: Step, variables: Variables, loop: Entry): Found 
     const terms = itemsOf(follow(variables, loop.value));
     return pickFirstFound(step, variables, terms, subfolderOfSearch(step));
   }
-  return followLookupCall(step, variables, textOf(loop.value) ?? '');
+  return findByLookupCall(step, variables, textOf(loop.value) ?? '');
 }
 
 /** The folder in which `first_found` looks, which depends on the action. */
@@ -126,7 +130,7 @@ function subfolderOfSearch(step: Step): string {
  * The terms and the files of a text that is one call of `first_found`; undefined for any other text. In such a call,
  * older versions of Ansible search `files/` whatever the action is, so that folder counts too.
  */
-function followLookupCall(
+function findByLookupCall(
   step: Step,
   variables: Variables,
   text: string,
@@ -170,11 +174,16 @@ function readTermsOfLookup(
   return value && itemsOf(value).flatMap(itemsOf);
 }
 
+/** `follow` goes through at most this many variables, which also ends a cycle. */
 const maxFollowed = 8;
 
-/** What `{{ name }}` stands for as it is written, if that is a list, a map or a template. Otherwise the node itself. */
+/**
+ * What `{{ name }}` stands for as it is written, if that is a list, a map or a template. Otherwise the node itself.
+ * With `names: ["{{ os }}.yml", default.yml]`, the text `{{ names }}` gives that list, with `{{ os }}` not evaluated.
+ */
 export function follow(variables: Variables, node: Node, depth = 0): Node {
   const name = /^\{\{\s*(\w+)\s*\}\}$/.exec(node.kind === 'string' ? node.value : '')?.[1];
+  // Ansible's own (magic) variables are not written anywhere.
   const isFollowed = name !== undefined && depth < maxFollowed && !variables.readMagic(name);
   const value = isFollowed ? nodeOf(variables.read(name)) : undefined;
   if (value === undefined || isSensitive(value)) return node;
@@ -213,7 +222,6 @@ function pickFirstFound(
   terms: readonly Node[],
   subfolder: string,
 ): Found {
-  const { project } = step.run;
   const names = listNames(variables, terms);
   const paths = new Set<string>();
   let isKnown = true;
@@ -221,7 +229,7 @@ function pickFirstFound(
   for (const written of names) {
     const name = resolveOne(variables, written, step.node);
     const located = locateAt(step, subfolder, name);
-    const files = located.paths.filter(project.files.isFile);
+    const files = located.paths.filter(step.run.project.files.isFile);
     for (const path of files) paths.add(path);
     // `reach` is `known` if no template is left in the name, `fitting` if only files with its fixed text can be meant,
     // and `open` if any file can.
@@ -231,7 +239,7 @@ function pickFirstFound(
     isKnown &&= (isPassedOver || isPicked) && paths.size <= 1;
     // The name may lead to files that were not listed: anywhere, outside the project, or beyond a limit.
     if (name.reach === 'open' || located.isOutside === true || located.isCut === true)
-      gap ??= noteUnlocated(project, { ...located, paths: [] }, { ...name, written }, step.node);
+      gap ??= noteGap(step, { ...located, paths: [] }, name, written);
     if (isPicked) break;
   }
   const skips = terms.some((term) => flagOf(nodeAt(follow(variables, term), 'skip')) === true);
@@ -246,8 +254,7 @@ export function noteOpenName({ run, node }: Step, name: string): Gap {
 
 /** The files of `include_vars` with `dir`, in the order in which Ansible loads them. */
 export function findInFolder(step: Step, variables: Variables, written: string): Found {
-  const { project } = step.run;
-  const { files } = project;
+  const { files } = step.run.project;
   const name = resolveOne(variables, written, step.node);
   const role = step.use?.role.path;
   // In a role, the folder is below `vars`, which the name may already start with.
@@ -270,6 +277,6 @@ export function findInFolder(step: Step, variables: Variables, written: string):
   return {
     paths: paths.filter((path) => isFiltered || hasYamlName(path)),
     isKnown: located.isKnown && !isFiltered,
-    gap: noteUnlocated(project, located, { ...name, written }, step.node),
+    gap: noteGap(step, located, name, written),
   };
 }

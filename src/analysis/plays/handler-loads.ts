@@ -117,8 +117,8 @@ type Load = Pick<FileLoad, 'role' | 'path'>;
  * A counts as long as a task before the include may have notified its handlers. It is dropped once `flushedAt` has
  * passed the include. If B were a second entry in `roles`, A would be dropped from the start.
  *
- * A replaced load still counts in three cases: `hasIrreplaceable`, `isForOldCore` and `listens`. `flushTask` is the
- * `meta` task that asks for the flush.
+ * A replaced load still counts if the file has a handler that nothing can replace, or if an old version of Ansible runs
+ * that load. `flushTask` is the `meta` task that asks for the flush.
  */
 function dropReplaced(
   loads: readonly [Load, ...Load[]],
@@ -127,23 +127,11 @@ function dropReplaced(
 ): readonly (readonly [Load, FileLoad])[] {
   const uses = loads.map(({ role }) => role);
   const handlers = loads.length > 1 ? readHandlerFile(loads[0].role, loads[0].path) : [];
-  // Only a fixed name lets one handler replace another, so all loads count if any handler lacks one.
-  const hasIrreplaceable = handlers.some(({ node, action }) => {
-    const name = stringAt(node, 'name');
-    return name === undefined || isTemplated(name) || mayImport(action);
-  });
+  const hasIrreplaceable = handlers.some(isIrreplaceable);
+  const loadOfOldCore = findLoadOfOldCore(loads);
   // With `listen`, the oldest versions run a handler once for each use that they take for another role.
   const listens = handlers.some(({ node }) => nodeAt(node, 'listen'));
-  // ansible-core 2.14 takes all loads with the same key for one role. It runs the handlers of the first load that has
-  // the key of the last static one.
   const firstOfOldRoles = new Set(firstOfEach(loads, ({ role }) => keyInOldCore(role) ?? role));
-  const lastStaticKey = keyInOldCore(
-    (loads.findLast(({ role }) => !isIncluded(role)) ?? loads[0]).role,
-  );
-  const loadOfOldCore =
-    lastStaticKey === undefined
-      ? undefined
-      : loads.find(({ role }) => keyInOldCore(role) === lastStaticKey);
   // The earliest time at which one of the later loads is certainly there.
   let replacedFrom = Infinity;
   return loads.toReversed().flatMap((load) => {
@@ -153,16 +141,35 @@ function dropReplaced(
     // The handlers of this load can run only after it is there (`since`), and after the last flush. In the example, B
     // sets `replacedFrom` to the time of the include, so A is replaced once `flushedAt` has reached that time.
     const isReplaced = replacedFrom <= Math.max(since, flushedAt);
-    const { conditions } = role.scope;
     if (isAlwaysLoaded(role)) replacedFrom = Math.min(replacedFrom, since);
-    // A host may skip this load. But if the flush is inside the use, which shows in that it inherits the innermost
-    // condition of the use, then every host that flushes has loaded the file.
-    else if (flushTask?.scope.conditions[conditions.length - 1] === conditions.at(-1))
-      replacedFrom = -Infinity;
+    // A host may skip this load. But if the flush is inside the use, every host that flushes has loaded the file.
+    else if (isInside(flushTask, role)) replacedFrom = -Infinity;
     const isKept =
       !isReplaced || hasIrreplaceable || isForOldCore || (listens && firstOfOldRoles.has(load));
     return isKept ? [[load, { ...load, uses, since, isForOldCore }] as const] : [];
   });
+}
+
+/** Whether a task is inside an included role, which shows in that it inherits the innermost condition of that role. */
+function isInside(task: Step | undefined, role: Step): boolean {
+  const { conditions } = role.scope;
+  return task?.scope.conditions[conditions.length - 1] === conditions.at(-1);
+}
+
+/** Only a fixed name lets one handler replace another. */
+function isIrreplaceable({ node, action }: Task): boolean {
+  const name = stringAt(node, 'name');
+  return name === undefined || isTemplated(name) || mayImport(action);
+}
+
+/**
+ * The load whose handlers ansible-core 2.14 runs. That version takes all loads with the same key for one role, so this
+ * is the first load that has the key of the last static one.
+ */
+function findLoadOfOldCore(loads: readonly [Load, ...Load[]]): Load | undefined {
+  const lastStatic = loads.findLast(({ role }) => !isIncluded(role)) ?? loads[0];
+  const key = keyInOldCore(lastStatic.role);
+  return key === undefined ? undefined : loads.find(({ role }) => keyInOldCore(role) === key);
 }
 
 /**

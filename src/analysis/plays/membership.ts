@@ -30,7 +30,7 @@ import {
   listGroupsBelow,
 } from './joins.js';
 import { countWrites, listOutOfOrder, visitChanges, withoutConditions } from './state.js';
-import type { Interpreter, PlayRun, Step, Viewpoint } from './trace.js';
+import type { Condition, Interpreter, PlayRun, Step, Viewpoint } from './trace.js';
 
 /** Returns a function that gives the joins of a host at a step. Steps that see the same joins get the same function. */
 export function membershipAt({
@@ -41,37 +41,46 @@ export function membershipAt({
   // `time` counts the steps. `until` is later only for the start of a play or role, which stands for all its tasks.
   const joinCount = countWrites(run.joins, until);
   const lastJoinStep = run.joins[joinCount - 1]?.step;
-  // A *stretch* is a play, or one iteration of an include. If it is not `linear`, as with `serial`, later tasks may
-  // have run already.
-  const isOutOfOrder = scope.conditions.some(
-    ({ stretch }) => stretch && stretch.order !== 'linear',
-  );
-  if (lastJoinStep === undefined && !isOutOfOrder) return run.joinedBefore;
-  // The conditions of a step are its play, and the includes and `when`s around it. The result is cached under the
-  // innermost condition that can change which joins the step sees, so that all steps under that condition share it:
-  //
-  //     - when: ansible_memtotal_mb > 4000
-  //       block:
-  //         - group_by: {key: big}
-  //         - ping:                  # certainly in `big`; cached under the `when`
-  //     - ping:                      # only may be in `big`; cached under the play
-  const decidingCondition = scope.conditions.findLast((condition, depth) => {
-    // A join under the same condition is certain for this step, but not for the steps outside.
-    if (lastJoinStep?.scope.conditions[depth] === condition) return true;
-    // A stretch matters if it is out of order, or if it had started by the time of the last join.
-    const { stretch } = condition;
-    return (
-      stretch !== undefined &&
-      (stretch.order !== 'linear' || stretch.start <= (lastJoinStep?.time ?? 0))
-    );
-  });
+  if (lastJoinStep === undefined && !scope.conditions.some(isOutOfOrder)) return run.joinedBefore;
   const { keep, sharing } = run.interpreter;
-  // Under that condition, steps differ in how many joins lie before them, in how many more they may see up to `until`,
-  // and in `isTesting`, which is set while an inherited `when` is evaluated and so does not count as true yet.
+  // The steps under one deciding condition differ in how many joins lie before them, in how many more they may see up
+  // to `until`, and in `isTesting`, which says that an inherited `when` is being evaluated and does not hold yet.
   const key = `joins ${countWrites(run.joins, time)} ${joinCount} ${isTesting}`;
-  return keep(decidingCondition ?? run, key, () =>
+  return keep(findDecidingCondition(step, lastJoinStep) ?? run, key, () =>
     sharing.share((host) => addJoinsOfPlay(run.joinedBefore(host), { step, host, isTesting })),
   );
+}
+
+/**
+ * Whether a condition leads into a *stretch* of tasks, which is a play or one iteration of an include, in which later
+ * tasks may have run already, as with `serial`.
+ */
+function isOutOfOrder({ stretch }: Condition): boolean {
+  return stretch !== undefined && stretch.order !== 'linear';
+}
+
+/**
+ * The conditions of a step are its play, and the includes and `when`s around it. This finds the innermost one that can
+ * change which joins the step sees. All steps under that condition can share their result:
+ *
+ *     - when: ansible_memtotal_mb > 4000
+ *       block:
+ *         - group_by: {key: big}
+ *         - ping:                  # certainly in `big`; the `when` decides
+ *     - ping:                      # only may be in `big`; the play decides
+ */
+function findDecidingCondition(
+  { scope }: Step,
+  lastJoinStep: Step | undefined,
+): Condition | undefined {
+  return scope.conditions.findLast((condition, depth) => {
+    // A join under the same condition is certain for this step, but not for the steps outside.
+    if (lastJoinStep?.scope.conditions[depth] === condition) return true;
+    if (isOutOfOrder(condition)) return true;
+    // Any other stretch matters if it had started by the time of the last join.
+    const { stretch } = condition;
+    return stretch !== undefined && stretch.start <= (lastJoinStep?.time ?? 0);
+  });
 }
 
 /** Asks the inventory about the host, with the groups that it has at the step. */
@@ -121,10 +130,10 @@ function addJoinsOfPlay(before: Membership, viewpoint: Viewpoint): Membership {
 function listSharedLinks(joins: readonly Join[], { run, until }: Step): readonly Join[] {
   if (joins.length === 0) return [];
   const earlierTasks = run.state.joins.slice(0, countWrites(run.state.joins, until));
-  const finders = earlierTasks.flatMap(({ listLinks }) =>
+  const linkFinders = earlierTasks.flatMap(({ listLinks }) =>
     listLinks ? indexLinks(listLinks()) : [],
   );
-  if (finders.length === 0) return [];
+  if (linkFinders.length === 0) return [];
   const { fits } = run.interpreter.hosts.matcher();
   // Whether a join can mean the group to which a link gives a parent. `group` is undefined if only a run knows the
   // name, and `fits` says whether a join may give a name. If neither name is known, they must be written alike.
@@ -137,7 +146,7 @@ function listSharedLinks(joins: readonly Join[], { run, until }: Step): readonly
   const keysOfHost = new Set(joins.map(keyOfJoin));
   const isNew = (link: Join): boolean => !keysOfHost.has(keyOfJoin(link));
   const reached = reachableFrom(joins, (join) =>
-    finders.flatMap((find) => find(join)).filter((link) => isNew(link) && leadsTo(join, link)),
+    linkFinders.flatMap((find) => find(join)).filter((link) => isNew(link) && leadsTo(join, link)),
   );
   return [...reached].filter(isNew).map(asPossible);
 }

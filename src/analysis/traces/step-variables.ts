@@ -56,7 +56,7 @@ interface WholePlay {
   readonly readsFew: boolean;
 }
 
-/** A variable is looked up when a template first reads it. */
+/** The variables of a host at a single task, or with `wholePlay` in a play. Each is looked up when it is first read. */
 export function variablesAtStep(
   step: Step,
   host: ResolvedHost,
@@ -68,18 +68,18 @@ export function variablesAtStep(
     wholePlay
       ? playsOf(wholePlay, name).listLayers(step, hostName)
       : listLayers(step, hostName, [name]);
-  const get = oncePerKey(
+  const findVariable = oncePerKey(
     (name) =>
       findPartlyKnown(layersOf(name), name) ??
       findValue(step, hostName, name, layersOf(name)) ??
       findInKeywords(step, hostName, name),
   );
-  const listNotes = wholePlay
-    ? openNotes(step, hostName, wholePlay)
-    : (name: string) => noteSetter(step, hostName, name);
+  const notesOnSetters = wholePlay
+    ? openNotesOfPlay(step, hostName, wholePlay)
+    : (name: string) => listNotesOfTask(step, hostName, name);
 
   return {
-    get,
+    get: findVariable,
     ...toMagic(step, hostName, (name) => readMagic({ step, host: hostName }, name)),
     facts: listGivenFacts(step),
     openFinder: finderAt(step),
@@ -98,9 +98,9 @@ export function variablesAtStep(
     listNotes(name) {
       // If an earlier task may have changed `groups`, it is unknown anyway. So it needs a note only if the step is the
       // start of a play or role that has such a task.
-      if (name === 'groups') return hasJoinsWithin(step) ? listNotes(name) : [];
+      if (name === 'groups') return hasJoinsWithin(step) ? notesOnSetters(name) : [];
       // A partly known value is certainly the one that the task has set, so it needs no note on other setters.
-      return findPartlyKnown(layersOf(name), name) ? [] : listNotes(name);
+      return findPartlyKnown(layersOf(name), name) ? [] : notesOnSetters(name);
     },
   };
 }
@@ -141,7 +141,7 @@ function playsOf({ plays, readsFew }: WholePlay, name: string): Plays {
 /**
  * Returns a function that gives the notes on a variable at the start of a play. They name the places that may set it.
  */
-function openNotes(
+function openNotesOfPlay(
   step: Step,
   host: string,
   wholePlay: WholePlay,
@@ -160,7 +160,7 @@ function openNotes(
 }
 
 /** The note on a variable at a single task. It names no place. */
-function noteSetter(step: Step, host: string, name: string): readonly ResultNote[] {
+function listNotesOfTask(step: Step, host: string, name: string): readonly ResultNote[] {
   const mayBeSetByPlay =
     name === 'groups' || name === 'group_names'
       ? listCreated(step.run.project).length > 0

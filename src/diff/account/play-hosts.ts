@@ -27,12 +27,12 @@ export function comparePlayHosts(sides: Both<PlaySide>): readonly Change[] {
     ...added.map(({ host }) => ({ old: undefined, new: host.name })),
     ...removed.map(({ host }) => ({ old: host.name, new: undefined })),
   ];
-  const listsLocalhost = hosts.some((host) => (host.new ?? host.old) === 'localhost');
+  const listsLocalhost = hosts.some((host) => latestOf(host) === 'localhost');
   const listCandidateHosts = createCandidateLister(sides, hosts);
   // A play with a `service` is generated from a typed inventory (this tool's own format), and is compared with that.
   const changes = pairPlays(sides, (play) => play.service === undefined).flatMap((plays) => {
     const states = listCandidateHosts(plays).map((host) => ({
-      name: host.new ?? host.old ?? '',
+      name: latestOf(host),
       isOnBothSides: isOnBothSides(host),
       ...mapBoth(plays, (play, key): Verdict => {
         const name = host[key];

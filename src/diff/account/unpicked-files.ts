@@ -36,49 +36,46 @@ export function splitUnpicked(
   compared: CatalogDiff,
 ): { readonly uncompared: readonly UncomparedFile[]; readonly unpicked: readonly EditedFile[] } {
   const namesWithoutReason = new Set(uncovered.flatMap(({ file, reason }) => (reason ? [] : file)));
-  const candidates = edits.files.filter(({ name }) => namesWithoutReason.has(name));
-  const unpicked = listUnpicked(candidates, edits, compared);
+  const unpicked = hasComparedAll(compared)
+    ? edits.files.filter(
+        (file) => namesWithoutReason.has(file.name) && isUnpicked(file, edits, compared),
+      )
+    : [];
   const unpickedNames = new Set(namesOf(unpicked));
   return { uncompared: uncovered.filter(({ file }) => !unpickedNames.has(file)), unpicked };
 }
 
 /**
- * The candidates that no call reads, although every task that computes a fitting name was evaluated. Empty if the
- * comparison has left out any host, task or playbook.
+ * Whether the comparison has covered all hosts, tasks and playbooks. `leftOut` and `lookupReaders` have the hosts whose
+ * tasks were not all evaluated, to save work. `isNamed` means that `--playbook` has chosen the playbooks.
  */
-function listUnpicked(
-  candidates: readonly EditedFile[],
-  { origins }: Edits,
-  compared: CatalogDiff,
-): readonly EditedFile[] {
-  const { catalogs, leftOut, lookupReaders } = compared;
+function hasComparedAll({ catalogs, leftOut, lookupReaders }: CatalogDiff): boolean {
   const { plays } = catalogs.new;
-  // `leftOut` and `lookupReaders` have the hosts whose tasks were not all evaluated, to save work. `isNamed` means that
-  // `--playbook` has chosen the playbooks.
-  if (leftOut.size + lookupReaders.size > 0 || !areHostsKnown(plays) || plays.project.isNamed)
-    return [];
-  return candidates.filter((file) => {
-    // Only the files that tasks copy or render can be unpicked.
-    if (file.kind !== 'content') return false;
-    // `origins` lists the parts of the change. This selects the edit of this file, as a bit mask.
-    const causes = origins.select(({ kind, name }) => kind.endsWith('file') && name === file.name);
-    const visits = listVisits(compared, causes);
-    if (visits.some((visit) => mayReadUnseen(visit, file))) return false;
-    // If no computed name fits the file, it must be in the `files/` or `templates/` of a role. Ansible loads the other
-    // parts of a role by itself, such as its plugins.
-    if (!file.computedNamers?.length)
-      return (
-        file.role !== undefined &&
-        liesIn(plays.project, file.paths.new, 'files', 'templates') &&
-        visits.every(({ call }) => hasFoundSources(call))
-      );
-    // A `namer` is a place with a computed name that fits the file. Each must have been evaluated, and always with a
-    // known result.
+  return leftOut.size + lookupReaders.size === 0 && areHostsKnown(plays) && !plays.project.isNamed;
+}
+
+/** Whether no call reads the file, although every task that computes a fitting name was evaluated. */
+function isUnpicked(file: EditedFile, { origins }: Edits, compared: CatalogDiff): boolean {
+  // Only the files that tasks copy or render can be unpicked.
+  if (file.kind !== 'content') return false;
+  // `origins` lists the parts of the change. This selects the edit of this file, as a bit mask.
+  const causes = origins.select(({ kind, name }) => kind.endsWith('file') && name === file.name);
+  const visits = listVisits(compared, causes);
+  if (visits.some((visit) => mayReadUnseen(visit, file))) return false;
+  // A *namer* is a place with a computed name that fits the file, such as the `src` above. Each must have been
+  // evaluated, and always with a known result.
+  if (file.computedNamers?.length)
     return file.computedNamers.every((namer) => {
-      const calls = visits.filter(({ call }) => evaluatesName(call, namer));
-      return calls.length > 0 && calls.every(({ call }) => hasFoundSources(call));
+      const evaluating = visits.filter(({ call }) => evaluatesName(call, namer));
+      return evaluating.length > 0 && evaluating.every(hasFoundSources);
     });
-  });
+  // If no computed name fits the file, it must be in the `files/` or `templates/` of a role. Ansible loads the other
+  // parts of a role by itself, such as its plugins.
+  return (
+    file.role !== undefined &&
+    liesIn(compared.catalogs.new.plays.project, file.paths.new, 'files', 'templates') &&
+    visits.every(hasFoundSources)
+  );
 }
 
 /** A call, with the side (`key`) and the host that make it. */
@@ -131,7 +128,7 @@ function evaluatesName({ step: { node }, used }: Call, { file, range }: Namer): 
 }
 
 /** Whether a call has read files of the project, and knows all its sources. */
-function hasFoundSources(call: Call): boolean {
+function hasFoundSources({ call }: Visit): boolean {
   const { args, module, used } = call;
   const sources = [...args].filter(([key]) => sourceKey.test(key) || module === 'script');
   const hasRead =

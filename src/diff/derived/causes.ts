@@ -11,19 +11,21 @@ import { groupsByHost } from '../../analysis/templates/magic-variables.js';
 import { listReads, type Read } from '../../analysis/templates/reads.js';
 import { isMagic, type TemplateScope } from '../../analysis/templates/scopes.js';
 import type { TemplateInventory } from '../../analysis/templates/template-inventory.js';
-import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import { memo, once, oncePerKey, oncePerObject } from '../../base/data/memo.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { Change } from '../model/model.js';
 import { findReadChange } from './change-index.js';
 import type { ChangeIndex } from '../model/model.js';
 import { createOpenReadComparer, type Start, type CauseFinder } from './open-reads.js';
-import { keepUnshared } from '../model/both.js';
+import { keepUnshared, mapBoth, type Both } from '../model/both.js';
 
-interface CauseContext {
-  /** The changes of the diff, by variable and by host. */
+/** The inventory of each side, and what is known to differ between them. */
+interface CauseContext extends Both<TemplateInventory> {
+  /**
+   * The changes of the diff. `variables` has those of values, by name and then by host. `structure` has all structural
+   * changes, and `memberships` has them by host.
+   */
   readonly index: ChangeIndex;
-  readonly old: TemplateInventory;
-  readonly new: TemplateInventory;
   /** Maps each variable whose templates read a changed variable, at any depth, to that changed variable. */
   readonly roots: ReadonlyMap<string, string>;
   /** False for a variable whose templates cannot lead to a change, so that the search need not follow it. */
@@ -32,7 +34,7 @@ interface CauseContext {
 
 /**
  * Returns a function that gives the first change that a value reads, at any depth. It takes a `Start`: a value, with
- * the variables of the host for which it is evaluated. `findCached` and `searchReads` call each other.
+ * the variables of the host for which it is evaluated.
  */
 export function createCauseFinder(context: CauseContext): CauseFinder {
   const directCauseOf = createDirectCauseFinder(context);
@@ -41,29 +43,37 @@ export function createCauseFinder(context: CauseContext): CauseFinder {
   // Many hosts read the same value through `hostvars`, so the answers are cached. A *scope* holds the variables of one
   // host, either as its own tasks see them or as `hostvars` does.
   const causes = new WeakMap<TemplateScope, Map<Node, Change | undefined>>();
-  const findCached = (start: Start, depth: number): Change | undefined => {
+  const findCause = (start: Start, depth: number): Change | undefined => {
     const ofScope = memo(causes, start.scope, () => new Map<Node, Change | undefined>());
     if (ofScope.has(start.node) || depth > maxDepth) return ofScope.get(start.node);
     // While the value is being searched, it counts as having no cause. This ends a cycle of templates.
     ofScope.set(start.node, undefined);
-    const cause = searchReads(start, (next) => findCached(next, depth + 1));
+    const follow: CauseFinder = (next) => findCause(next, depth + 1);
+    const cause =
+      causeOfNamedReads(context, start, directCauseOf, follow) ?? causeOfOpenReads(start, follow);
     ofScope.set(start.node, cause);
     return cause;
   };
-  const searchReads = (start: Start, follow: CauseFinder): Change | undefined => {
-    const { evaluator, scope } = start;
-    for (const read of listReads(evaluator, scope, start)) {
-      // `mayReach` only speaks for the host's own variables, so one that is read through `hostvars` is always followed.
-      const isThroughHostvars = !read.scope.isTask;
-      const isFollowed =
-        read.kind === 'variable' && (isThroughHostvars || context.mayReach(String(read.path[0])));
-      const cause =
-        directCauseOf(read) ?? (isFollowed ? follow({ evaluator, ...read }) : undefined);
-      if (cause !== undefined) return cause;
-    }
-    return causeOfOpenReads(start, follow);
-  };
-  return (start) => findCached(start, 0);
+  return (start) => findCause(start, 0);
+}
+
+/** The first change behind what a value reads by name. `follow` searches the value of a variable that is read. */
+function causeOfNamedReads(
+  context: CauseContext,
+  start: Start,
+  directCauseOf: (read: Read) => Change | undefined,
+  follow: CauseFinder,
+): Change | undefined {
+  const { evaluator, scope } = start;
+  for (const read of listReads(evaluator, scope, start)) {
+    // `mayReach` only speaks for the host's own variables, so one that is read through `hostvars` is always followed.
+    const isThroughHostvars = !read.scope.isTask;
+    const isFollowed =
+      read.kind === 'variable' && (isThroughHostvars || context.mayReach(String(read.path[0])));
+    const cause = directCauseOf(read) ?? (isFollowed ? follow({ evaluator, ...read }) : undefined);
+    if (cause !== undefined) return cause;
+  }
+  return undefined;
 }
 
 /** Ansible cannot follow a longer chain of templates. */
@@ -71,51 +81,81 @@ const maxDepth = 200;
 
 /** Returns a function that gives the change of the very value that a template reads, without following it further. */
 function createDirectCauseFinder(context: CauseContext): (read: Read) => Change | undefined {
-  const { index, old, new: current, roots } = context;
-  // `variables` has the changes of values, by the name of the variable and then by host.
-  const { memberships: structuralByHost, structure: structural, variables } = index;
-  const [firstStructural] = structural;
-  /** The change that has added, removed or moved one of the hosts. A change of one of the `groups` is preferred. */
-  const causeOfMove = (hosts: readonly string[], groups: readonly string[]): Change | undefined => {
-    const changes = hosts.flatMap((host) => structuralByHost.get(host) ?? []);
-    return changes.find(({ name }) => groups.includes(name)) ?? changes[0] ?? firstStructural;
-  };
-  const byGroup = new Map<string, Change | undefined>();
-  /** For `groups.NAME`: the change that gives the group other members or another order, or that adds or removes it. */
-  const causeOfGroup = (group: string): Change | undefined => {
-    const hosts = findDiffering(old.read().membersOf(group), current.read().membersOf(group));
-    if (hosts !== undefined) return causeOfMove(hosts, [group]);
-    const isAddedOrRemoved = old.read().groups.has(group) !== current.read().groups.has(group);
-    if (!isAddedOrRemoved) return undefined;
-    return structural.find(({ name }) => name === group) ?? firstStructural;
-  };
-  const causeOfHostList = once(() => structural.find(({ subject }) => subject === 'host'));
-  /** For a variable that follows from the name or the groups of a host, such as `group_names`. */
-  const causeOfMagic = (host: string, name: string): Change | undefined => {
-    // The name of a host changes with a rename, and all its variables are new if the host is. The cause is that rename
-    // or addition, and not that the host has moved or joined a group.
-    if (name.startsWith('inventory_hostname') || !old.read().hosts.has(host))
-      return structuralByHost
-        .get(host)
-        ?.find(({ action }) => action !== 'moved' && action !== 'joined');
-    if (!/^(?:group_names|inventory_tags|inventory_services)$/.test(name)) return undefined;
-    const [before = [], after = []] = [old, current].map((side) =>
-      groupsByHost(side.read()).get(host),
+  const { index } = context;
+  const causeOfGroup = oncePerKey((group) => findCauseOfGroup(context, group));
+  const causeOfAnyEntry = createEntryCauseFinder(context);
+  return (read) => {
+    // The path of `groups.web` is `['groups', 'web']`. Its `scope` has the host whose variable is read.
+    const { scope, path } = read;
+    const name = String(path[0]);
+    const group = path[1];
+    // If it is not known which group is read, any structural change may be the cause.
+    if (name === 'groups')
+      return typeof group === 'string' ? causeOfGroup(group) : index.structure[0];
+    // The template reads `hostvars` or `vars` as a whole.
+    if (read.kind === 'whole') return causeOfAnyEntry(read.template, scope.host);
+    // A magic variable, such as `inventory_hostname`, gets its value from Ansible. A change of a host variable with the
+    // same name therefore does not count.
+    const change = isMagic(scope, name) ? undefined : findReadChange(index, scope.host, path);
+    return (
+      change ??
+      (index.structure.length === 0 ? undefined : findCauseOfMagic(context, scope.host, name))
     );
-    const groups = findDiffering(before, after);
-    return groups && causeOfMove([host], groups);
   };
+}
+
+/** For `groups.NAME`: the change that gives the group other members or another order, or that adds or removes it. */
+function findCauseOfGroup(context: CauseContext, group: string): Change | undefined {
+  const { index } = context;
+  const hosts = findDiffering(mapBoth(context, (side) => side.read().membersOf(group)));
+  if (hosts !== undefined) return findCauseOfMove(index, hosts, [group]);
+  const exists = mapBoth(context, (side) => side.read().groups.has(group));
+  if (exists.old === exists.new) return undefined;
+  return index.structure.find(({ name }) => name === group) ?? index.structure[0];
+}
+
+/** For a variable that follows from the name or the groups of a host, such as `group_names`. */
+function findCauseOfMagic(context: CauseContext, host: string, name: string): Change | undefined {
+  const { index, old } = context;
+  // The name of a host changes with a rename, and all its variables are new if the host is. The cause is that rename
+  // or addition, and not that the host has moved or joined a group.
+  if (name.startsWith('inventory_hostname') || !old.read().hosts.has(host))
+    return index.memberships
+      .get(host)
+      ?.find(({ action }) => action !== 'moved' && action !== 'joined');
+  if (!/^(?:group_names|inventory_tags|inventory_services)$/.test(name)) return undefined;
+  const groups = findDiffering(
+    mapBoth(context, (side) => groupsByHost(side.read()).get(host) ?? []),
+  );
+  return groups && findCauseOfMove(index, [host], groups);
+}
+
+/** The change that has added, removed or moved one of the hosts. A change of one of the `groups` is preferred. */
+function findCauseOfMove(
+  index: ChangeIndex,
+  hosts: readonly string[],
+  groups: readonly string[],
+): Change | undefined {
+  const changes = hosts.flatMap((host) => index.memberships.get(host) ?? []);
+  return changes.find(({ name }) => groups.includes(name)) ?? changes[0] ?? index.structure[0];
+}
+
+/**
+ * Returns a function for a template that reads entries of `hostvars` or `vars` without saying which. It gives a change
+ * of any variable that the template mentions, or else of the list of hosts.
+ */
+function createEntryCauseFinder({
+  index: { structure, variables },
+  roots,
+}: CauseContext): (template: Node, host: string) => Change | undefined {
+  const causeOfHostList = once(() => structure.find(({ subject }) => subject === 'host'));
   /** The changed variables, and their readers, that a template may read through a computed name. */
   const listComputedReads = oncePerObject((template: Node) =>
     [...variables.keys(), ...roots.keys()].filter(
       (name) => readsIn(template).find(name).length > 0,
     ),
   );
-  /**
-   * For a template that reads entries of `hostvars` or `vars` without saying which: a change of any variable that it
-   * mentions, or else of the list of hosts.
-   */
-  const causeOfAnyEntry = (template: Node, host: string): Change | undefined => {
+  return (template, host) => {
     for (const name of [...readsIn(template).words(), ...listComputedReads(template)]) {
       // The name is that of a changed variable, or of a variable that reads a changed one.
       const byHost = variables.get(name) ?? variables.get(roots.get(name) ?? '');
@@ -125,32 +165,15 @@ function createDirectCauseFinder(context: CauseContext): (read: Read) => Change 
     }
     return causeOfHostList();
   };
-  return (read) => {
-    // The path of `groups.web` is `['groups', 'web']`. Its `scope` has the host whose variable is read.
-    const { scope, path } = read;
-    const [name, group] = path;
-    // If it is not known which group is read, any structural change may be the cause.
-    if (name === 'groups')
-      return typeof group === 'string' ? memo(byGroup, group, causeOfGroup) : firstStructural;
-    // The template reads `hostvars` or `vars` as a whole.
-    if (read.kind === 'whole') return causeOfAnyEntry(read.template, scope.host);
-    // A magic variable, such as `inventory_hostname`, gets its value from Ansible. A change of a host variable with the
-    // same name therefore does not count.
-    const change = isMagic(scope, String(name))
-      ? undefined
-      : findReadChange(index, scope.host, path);
-    return change ?? (structural.length === 0 ? undefined : causeOfMagic(scope.host, String(name)));
-  };
 }
 
 /** The names in only one of the lists, or else those that have moved; undefined if the lists are equal. */
-function findDiffering(
-  before: readonly string[],
-  after: readonly string[],
-): readonly string[] | undefined {
-  const unshared = keepUnshared({ old: before, new: after });
+function findDiffering(lists: Both<readonly string[]>): readonly string[] | undefined {
+  const unshared = keepUnshared(lists);
   const addedOrLost = [...unshared.new, ...unshared.old];
   const names =
-    addedOrLost.length > 0 ? addedOrLost : after.filter((name, index) => name !== before[index]);
+    addedOrLost.length > 0
+      ? addedOrLost
+      : lists.new.filter((name, index) => name !== lists.old[index]);
   return names.length === 0 ? undefined : names;
 }

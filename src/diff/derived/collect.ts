@@ -1,7 +1,7 @@
 /**
- * Collects the *derived* values, which change because their templates read a change. If `domain` changes, `url:
- * "http://{{ domain }}/"` is filed under that change and the path `url`, with its old and new result on each host.
- * `joinResults` and `joinDerived` later merge equal results for the output.
+ * Collects the *derived* values, which change because their templates read a change. If `domain` changes,
+ * `url: "http://{{ domain }}/"` is filed under that change and the path `url`, with its old and new result on each
+ * host. `joinResults` and `joinDerived` later merge equal results for the output.
  */
 import type { Path } from '../../analysis/templates/convert-value.js';
 import { notesOf } from '../../analysis/templates/evaluate-value.js';
@@ -15,7 +15,6 @@ import type {
   DerivedResult,
   DerivedValue,
   EvaluatedSides,
-  ResultOrigin,
   SideKey,
   TemplateResult,
   WrittenValue,
@@ -78,8 +77,8 @@ export function createCollector(allowance: Allowance, evaluated: EvaluatedSides)
       const [old, current] = isSecret
         ? [secret, secret]
         : allowance(
-            toResult(values.old, { side: 'old', readsHidden, evaluated }),
-            toResult(values.new, { side: 'new', readsHidden, evaluated }),
+            toResult(values.old, 'old', readsHidden, evaluated),
+            toResult(values.new, 'new', readsHidden, evaluated),
           );
       const hosts = [host];
       collected.last = { before, after, hosts };
@@ -112,10 +111,12 @@ function involvesSecret(evaluation: Evaluation): boolean {
 
 function toResult(
   { evaluation, pair, node, path }: EvaluatedValue,
-  { side, readsHidden, evaluated }: Omit<ResultOrigin, keyof WrittenValue>,
+  side: SideKey,
+  readsHidden: boolean,
+  evaluated: EvaluatedSides,
 ): TemplateResult {
   if (evaluation.kind === 'omit') return omitted;
-  // This runs for each host and template, and spreading the two objects is many times slower.
+  // This runs for each host and template, and a spread of the value would be many times slower.
   const origin = { pair, node, path, side, readsHidden, evaluated };
   if (evaluation.kind === 'value') return { kind: 'value', node: evaluation.value, origin };
   const { obstacle } = evaluation;

@@ -22,7 +22,7 @@ import { checkFile } from '../../analysis/playbooks/refusals/check-file.js';
 import { judgeRefusals, type JudgedRefusal } from '../../analysis/playbooks/refusals/judge.js';
 import type { Findings, Form } from '../../analysis/playbooks/refusals/model.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { otherOf, sideKeys, type Both } from '../model/both.js';
+import { listPresent, otherOf, sideKeys, type Both } from '../model/both.js';
 import type { SideKey } from '../model/model.js';
 import { type PlaySide, existsOn, realPathOn, nameOn, parseOn } from '../plays/play-side.js';
 import { listReachedHosts } from '../plays/side-users.js';
@@ -71,32 +71,32 @@ export function listPlaybooks(
     refusals,
     listHosts: () => listHosts().map((host) => ({ host, conditions: [] })),
   });
-  const usingSuspects = findReachedPlaybooks(sides, suspects);
+  const suspectPlaybooks = findReachedPlaybooks(sides, suspects);
   // The playbooks that are checked as single files start out as those that could not be read. Two loops correct that.
-  const withoutPlays = indexInvalidPlaybooks(side);
+  const checkedAlone = indexInvalidPlaybooks(side);
   // The first loop adds each edited file that looks like a playbook on the other side, since the edit may have broken
   // it so much that it no longer looks like one on this side.
   for (const { kind, paths, listHosts } of suspects)
     if (
       kind === 'playbook' &&
       looksLikePlaybook(sides[other], paths[other]) &&
-      usingSuspects.has(side.identify(paths[key]))
+      suspectPlaybooks.has(side.identify(paths[key]))
     )
-      withoutPlays.set(paths[key], listHosts);
+      checkedAlone.set(paths[key], listHosts);
   // The second loop removes the playbooks whose plays were read after all, provided that they evidently are playbooks
   // or that `--playbook` names them (`isNamed`).
-  for (const { path } of withoutPlays.size === 0 ? [] : project.playbooks)
+  for (const { path } of checkedAlone.size === 0 ? [] : project.playbooks)
     if (project.isNamed || looksLikePlaybook(side, path))
-      withoutPlays.delete(realPathOn(side, path));
+      checkedAlone.delete(realPathOn(side, path));
   return [
     ...project.playbooks
-      .filter(({ path }) => usingSuspects.has(side.identify(path)))
+      .filter(({ path }) => suspectPlaybooks.has(side.identify(path)))
       .map((book) =>
         toLoading(book.path, findRefusalsOfPlaybook(interpreter, book), () =>
           listReachedHosts(side, plays, book.plays),
         ),
       ),
-    ...[...withoutPlays].flatMap(([path, listHosts]) =>
+    ...[...checkedAlone].flatMap(([path, listHosts]) =>
       checkPath(side, path, 'playbook').map(({ refusals }) =>
         toLoading(
           path,
@@ -115,7 +115,7 @@ function findReachedPlaybooks(
 ): ReadonlySet<string> {
   if (files.length === 0) return new Set();
   const users = new Set(files.flatMap((file) => file.users));
-  const paths = new Set(files.flatMap((file) => [file.paths.old, file.paths.new]));
+  const paths = new Set(files.flatMap((file) => listPresent(file.paths)));
   return new Set(
     sideKeys.flatMap((key) => {
       const side = sides[key];

@@ -12,7 +12,7 @@ import type { Span } from '../../base/source/source.js';
 import { memoizePairs, addHost, type SharedChange } from './host-sets.js';
 import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
-import type { Change, Side } from '../model/model.js';
+import type { Change, Side, SideKey } from '../model/model.js';
 import { spanAtKeys } from './span-at-keys.js';
 import { jsonValue } from './compared-values.js';
 import { mapBoth, type Both, keepUnshared } from '../model/both.js';
@@ -75,9 +75,11 @@ function spanOfField({ documents }: Side, tag: Tag, key: string): Span {
   return spanAtKeys(documents, tag.source.path, ['tags', tag.name, key]) ?? tag;
 }
 
+const newThenOld = ['new', 'old'] as const;
+
 /**
  * Finds the hosts that gain or lose a tag, and those that keep it, but begin or cease to list it themselves. If `web`
- * includes `base`, the two inner loops find these edits of a host:
+ * includes `base`, these are the two kinds of edits:
  *
  *     tags: []           →  tags: [web]    # it gains `web`, and `base` through the chain `web`, `base`
  *     tags: [web, base]  →  tags: [web]    # it keeps `base`, but no longer lists it
@@ -92,29 +94,23 @@ function compareMembers(sides: Both<Side>, pairs: readonly HostPair[], newName: 
     const tagsOnOneSide = listUnsharedTags(pair.old.tags, pair.new.tags);
     // The names of the tags that the host lists itself.
     const listed = mapBoth(pair, ({ host }) => host.definition.tags.names);
-    // A chain leads from a tag that the host lists, through `includes`, to a given tag. Few hosts need one, so the
+    // A *chain* leads from a tag that the host lists, through `includes`, to a given tag. Few hosts need one, so the
     // function that finds them is built at its first use.
     const chainFinders = mapBoth(listed, (names, side) =>
       once(() => includeChains(names, tags[side])),
     );
-    // The tags that the host has on one side only. `addHost` gives all hosts with the same key one shared change.
-    for (const side of ['new', 'old'] as const)
+    const findChain = (side: SideKey, tag: Tag): readonly string[] => chainFinders[side]()(tag);
+    // The host gains or loses these tags. `addHost` gives all hosts with the same key one shared change.
+    for (const side of newThenOld)
       for (const tag of tagsOnOneSide[side]) {
-        const findChain = chainFinders[side]();
-        const chain = findChain(tag);
-        addHost(changes, [side, tag.name, ...chain].join(' '), pair.new, () => ({
-          ...createMembershipChange(
-            'tag',
-            newName(tag.name),
-            side,
-            spanOfListedTag(pair[side], chain[0]),
-          ),
-          tags: listIncluders(chain),
-        }));
+        const chain = findChain(side, tag);
+        addHost(changes, [side, tag.name, ...chain].join(' '), pair.new, () =>
+          createJoinedOrLeft(newName(tag.name), side, pair[side], chain),
+        );
       }
-    // The tags that the host has on both sides, but lists on one side only. The other side has them through `includes`.
+    // The host keeps these tags, but lists them on one side only. The other side has them through `includes`.
     const listedOnOneSide = keepChanged(listed, newName);
-    for (const side of ['new', 'old'] as const)
+    for (const side of newThenOld)
       for (const name of new Set(listedOnOneSide[side].map(newName))) {
         const tag = tags.new.get(name);
         const isKept =
@@ -124,7 +120,7 @@ function compareMembers(sides: Both<Side>, pairs: readonly HostPair[], newName: 
           createListingChange(
             name,
             pair.new,
-            side === 'new' ? undefined : listIncluders(chainFinders.new()(tag)),
+            side === 'new' ? undefined : listIncluders(findChain('new', tag)),
           ),
         );
       }
@@ -151,6 +147,24 @@ function listIncluders(chain: readonly string[]): readonly string[] | undefined 
 }
 
 /**
+ * The change for a host that has a tag only on this `side`. It points to where the host lists the first tag of the
+ * `chain`, or else to the host's name.
+ */
+function createJoinedOrLeft(
+  name: string,
+  side: SideKey,
+  resolved: ResolvedHost,
+  chain: readonly string[],
+): Change {
+  const span = indexListedTags(resolved).get(chain[0] ?? '') ?? resolved.host.definition.name;
+  return { ...createMembershipChange('tag', name, side, span), tags: listIncluders(chain) };
+}
+
+const indexListedTags = /* @__PURE__ */ oncePerObject(({ host }: ResolvedHost) =>
+  indexByName(host.definition.tags.withSpans()),
+);
+
+/**
  * The change for a host that keeps a tag, but begins or ceases to list it. `includers` are the tags through which it
  * gets the tag on the new side, or undefined if it now lists the tag itself.
  */
@@ -162,13 +176,4 @@ function createListingChange(
   const isListed = includers === undefined;
   const changeSides = toLabelAspects({ old: !isListed, new: isListed }, host.definition.name);
   return { ...createChange('tag', name, ['listed'], changeSides), tags: includers };
-}
-
-const indexListedTags = /* @__PURE__ */ oncePerObject(({ host }: ResolvedHost) =>
-  indexByName(host.definition.tags.withSpans()),
-);
-
-/** The position at which a host lists a tag, or else that of the host's name. */
-function spanOfListedTag(resolved: ResolvedHost, tag = ''): Span {
-  return indexListedTags(resolved).get(tag) ?? resolved.host.definition.name;
 }

@@ -37,14 +37,14 @@ const noKnownReader = unexplained('no-task-reads');
  */
 export function judgeVariable(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
   const { evidence, counterparts } = change;
-  const finding = evidence.ofVariable(unit.name);
   // The finding of the task that sets the variable or has it in its `vars`, if there is such a task.
   const taskFinding = unit.task && evidence.ofStep(unit);
-  if (finding?.stage === 'differs' || evidence.isPrinted(unit.name)) return shown;
+  // `isPrinted` says that an entry of the review has this word.
+  if (differs(evidence.ofVariable(unit.name)) || evidence.isPrinted(unit.name)) return shown;
   // The variables of a nested file become keys of another one, as with `name` in `include_vars`. Only the file has a
   // finding.
-  if (evidence.isNested(unit.path) && evidence.ofFile(unit.path)?.stage === 'differs') return shown;
-  if (taskFinding?.stage === 'differs' && !isReadByAnsible(unit)) return shown;
+  if (evidence.isNested(unit.path) && differs(evidence.ofFile(unit.path))) return shown;
+  if (differs(taskFinding) && !isReadByAnsible(unit)) return shown;
   if (belongsToLoneStep(change, unit) || isDisplacedByShown(change, unit, leaf)) return shown;
   // The other side has the same value, perhaps in another spelling or under a new name of the variable.
   if (counterparts.survives(unit, leaf) || counterparts.isRenamed(unit)) return harmless;
@@ -54,10 +54,22 @@ export function judgeVariable(change: Change, unit: PlacedUnit, leaf: Leaf): Fat
   return judgeByReaders(change, unit, leaf);
 }
 
+function differs(finding: Finding | undefined): boolean {
+  return finding?.stage === 'differs';
+}
+
+/** The edited variables with the same name on the other side. Undefined if the variable is added or removed. */
+function findOnOtherSide(
+  { counterparts }: Change,
+  { side, name }: PlacedUnit,
+): readonly PlacedUnit[] | undefined {
+  return counterparts.variables[otherOf(side)].get(name);
+}
+
 /** For a value that the review does not show, and that the other side does not have. */
 function judgeByReaders(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
   const { evidence, counterparts } = change;
-  const isEditedInPlace = counterparts.variables[otherOf(unit.side)].has(unit.name);
+  const isEditedInPlace = findOnOtherSide(change, unit) !== undefined;
   const finding = findReadersFinding(evidence, unit, isEditedInPlace);
   // The kind `inventory` is for the files in `group_vars` and `host_vars`.
   if (evidence.kindOf(unit.path) === 'inventory') {
@@ -68,8 +80,9 @@ function judgeByReaders(change: Change, unit: PlacedUnit, leaf: Leaf): Fate {
     if (!isEditedInPlace || (finding !== undefined && finding.stage !== 'equal'))
       return idle('kept-value');
   } else if (!evidence.isLoaded(unit.path)) {
+    // No play loads the file. `mayBeIncluded` says that an include in its role is skipped only for an undefined name.
     if (evidence.mayBeIncluded(unit.path)) return hangsOnUndefined;
-    // No play loads the file. But if it fits a computed name of `include_vars`, `-e` may choose it.
+    // If the file fits a computed name of `include_vars`, `-e` may choose it.
     return evidence.isChoice(unit.path) ? unexplained('other-choice') : skippedByAll;
   }
   if (isReadByAnsible(unit)) return noKnownReader;
@@ -120,28 +133,24 @@ function isRequoted({ counterparts }: Change, unit: PlacedUnit, leaf: Leaf): boo
  * Whether a variable is added or removed together with its play or task, which is then *lone*: only one side runs it.
  * The entry of that play or task covers the variable, if it is removed or something reads it.
  */
-function belongsToLoneStep({ evidence, counterparts }: Change, unit: PlacedUnit): boolean {
-  const { side, name } = unit;
+function belongsToLoneStep(change: Change, unit: PlacedUnit): boolean {
+  const { evidence } = change;
   // A play may be new for one host, while its variable is edited for all.
-  if (unit.task === undefined && counterparts.variables[otherOf(side)].has(name)) return false;
+  if (unit.task === undefined && findOnOtherSide(change, unit)) return false;
   if (!evidence.isInLoneStep(unit) && !isOfLonePlays(evidence, unit)) return false;
-  return side === 'old' || isReadByAnsible(unit) || isReadByName(evidence, name);
+  return unit.side === 'old' || isReadByAnsible(unit) || isReadByName(evidence, unit.name);
 }
 
 /**
  * Whether a leaf in the `vars` of a task only gets another position, because of an edit that the review shows. If a
  * list gains an item, those behind it shift, but only the new side has a call that differs.
  */
-function isDisplacedByShown(
-  { evidence, counterparts }: Change,
-  unit: PlacedUnit,
-  leaf: Leaf,
-): boolean {
+function isDisplacedByShown(change: Change, unit: PlacedUnit, leaf: Leaf): boolean {
   if (unit.task === undefined || isReadByAnsible(unit)) return false;
-  return (counterparts.variables[otherOf(unit.side)].get(unit.name) ?? []).some(
+  return (findOnOtherSide(change, unit) ?? []).some(
     (counterpart) =>
       counterpart.task !== undefined &&
-      evidence.ofStep(counterpart)?.stage === 'differs' &&
+      differs(change.evidence.ofStep(counterpart)) &&
       listSpellings(counterpart).has(spellWithoutPosition(leaf)),
   );
 }
@@ -168,7 +177,7 @@ function isOfLonePlays(evidence: Change['evidence'], unit: PlacedUnit): boolean 
     unit.task === undefined &&
     !isReadByAnsible(unit) &&
     evidence.ofVariable(unit.name) === undefined &&
-    evidence.ofFile(unit.path)?.stage === 'differs'
+    differs(evidence.ofFile(unit.path))
   );
 }
 
@@ -186,10 +195,9 @@ function judgeUnread(
   { side, name, path }: PlacedUnit,
   isNoticed: boolean,
 ): Fate {
-  const projects = evidence.projects.new;
   // A removed variable reaches no host if nothing reads it, either by its name or through a computed one.
   if (side === 'old' && !counterparts.variables.new.has(name)) {
-    const isComputed = projects.some((project) =>
+    const isComputed = evidence.projects.new.some((project) =>
       findUses(project, name).uses.some(({ how }) => how === 'computed'),
     );
     if (!isComputed && !isReadByName(evidence, name)) return unreached('nothing-names');

@@ -55,42 +55,61 @@ export function judgeDisplaced(
   changesFile: boolean,
 ): readonly Judged[] {
   if (evidence.areHostsKnown) return [];
-  // The offsets of the blocks that both sides have. An edited block is judged by its own leaves.
-  const findBlockOffsets = (side: SideKey): ReadonlySet<number> =>
-    new Set(pairs.flatMap(({ [side]: unit }) => (unit.kind === 'block' ? unit.span.start : [])));
-  const keptBlocks = { old: findBlockOffsets('old'), new: findBlockOffsets('new') };
-  const newOffsetOf = new Map(pairs.map((pair) => [pair.old.span.start, pair.new.span.start]));
-  // Whether a task lies in other kept blocks than before, as when it moves into an existing block that has a `when`.
-  // `listSurroundings` gives the blocks, role entries and plays around a unit. An old block is named by the offset of
-  // its new partner, so that the two lists can be compared.
-  const changesBlock = (pair: Both<PlacedUnit>): boolean => {
-    const enclosingBlocks = mapBoth(pair, (unit, side) =>
+  const changesBlock = createBlockTest(evidence, pairs);
+  // The review shows a unit whose result `differs`, and a `set_fact` whose facts make another task differ.
+  const hasMovedUnseen = (pair: Both<PlacedUnit>): boolean => {
+    const unit = pair.new;
+    // A variable that belongs to a task (`unit.task`) moves with that task, and is not judged here.
+    if (unit.kind === 'variable')
+      return (
+        unit.task === undefined &&
+        evidence.ofVariable(unit.name)?.stage !== 'differs' &&
+        changesFile
+      );
+    return (
+      unit.kind === 'task' &&
+      evidence.ofStep(unit)?.stage !== 'differs' &&
+      !evidence.feedsDifference(unit) &&
+      (changesFile || changesBlock(pair))
+    );
+  };
+  // The unit is listed at its new place, which also accounts for the old one.
+  return pairs.filter(hasMovedUnseen).flatMap(({ old, new: { kind, name, span } }) => [
+    {
+      fate: unexplained(kind === 'variable' ? 'moved-variable' : 'moved-task'),
+      span,
+      key: name || kind,
+    },
+    { fate: shown, span: old.span, key: '' },
+  ]);
+}
+
+/**
+ * Returns a test for whether a task lies in other blocks than before, as when it moves into a block that has a `when`.
+ * Only the blocks among the unedited `pairs` count, since an edited block is judged by its own leaves.
+ */
+function createBlockTest(
+  evidence: JoinedEvidence,
+  pairs: readonly Both<PlacedUnit>[],
+): (task: Both<PlacedUnit>) => boolean {
+  // Maps the offset of each block on one side to its offset on the new side, which thus names the block on both.
+  const indexBlocks = (side: SideKey): ReadonlyMap<number, number> =>
+    new Map(
+      pairs
+        .filter((pair) => pair[side].kind === 'block')
+        .map((pair) => [pair[side].span.start, pair.new.span.start]),
+    );
+  const newOffsets = { old: indexBlocks('old'), new: indexBlocks('new') };
+  return (task) => {
+    // `listSurroundings` gives the blocks, role entries and plays around a unit, also those in other files.
+    const enclosingBlocks = mapBoth(task, (unit, side) =>
       evidence
         .listSurroundings(unit)
-        .filter(({ source, start }) => source === unit.span.source && keptBlocks[side].has(start))
-        .map(({ start }) => (side === 'old' ? newOffsetOf.get(start) : start)),
+        .filter(({ source }) => source === unit.span.source)
+        .flatMap(({ start }) => newOffsets[side].get(start) ?? []),
     );
     return enclosingBlocks.old.join() !== enclosingBlocks.new.join();
   };
-  return pairs.flatMap((pair) => {
-    const unit = pair.new;
-    const isVariable = unit.kind === 'variable';
-    // The review reports a unit whose result `differs`, and a `set_fact` whose facts make another task differ. A
-    // variable that belongs to a task (`unit.task`) moves with that task, and is not judged here.
-    const isUnreported = isVariable
-      ? unit.task === undefined && evidence.ofVariable(unit.name)?.stage !== 'differs'
-      : unit.kind === 'task' &&
-        evidence.ofStep(unit)?.stage !== 'differs' &&
-        !evidence.feedsDifference(unit);
-    const hasMoved = (): boolean => changesFile || (!isVariable && changesBlock(pair));
-    if (!isUnreported || !hasMoved()) return [];
-    const fate = unexplained(isVariable ? 'moved-variable' : 'moved-task');
-    // The unit is listed at its new place, which also accounts for the old one.
-    return [
-      { fate, span: unit.span, key: unit.name || unit.kind },
-      { fate: shown, span: pair.old.span, key: '' },
-    ];
-  });
 }
 
 /**

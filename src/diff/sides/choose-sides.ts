@@ -186,39 +186,39 @@ async function chooseOne(
 ): Promise<Choice> {
   const usual = await findUsualSides(machine, request, words);
   if (isChoice(usual)) return usual;
-  // `origins` says where each side comes from, and `located` is the inventory as this machine has it.
-  const { origins, located } = usual;
-  const environment = located.ok ? located.value : undefined;
-  // True if `-i` or a setting names the inventory, and it does not come from a search.
-  const isNamed = environment?.origin !== 'found' && request.isGuessed !== true;
-  // The *private* sources are those that are kept out of Git. They are read from this machine, but never for a published
-  // review. If neither side has any part of the inventory, they are read only if it is named.
-  const readsPrivate = !request.options.play.isPublished && (isNamed || !isAbsent(origins));
-  const withPrivate = mayAddPrivateSources(request, usual, isNamed)
-    ? withPrivateSources(machine, origins, environment, readsPrivate)
-    : undefined;
-  // There is something to compare if private sources were added, or if some side has the inventory.
-  if (withPrivate !== undefined || !isAbsent(origins))
-    return await chooseSole(machine.system, withPrivate ?? origins);
+  const withPrivate = addPrivateSources(machine, request, usual);
+  // `origins` says where each side comes from, such as a revision. `isAbsent` means that neither has the inventory.
+  if (withPrivate !== undefined || !isAbsent(usual.origins))
+    return await chooseSole(machine.system, withPrivate ?? usual.origins);
   return (
     (await searchInstead(machine, request, usual)) ?? refuseAbsent(machine.system, request, usual)
   );
 }
 
 /**
- * Whether the sides may get the private sources of the inventory, which are kept out of Git. If neither side has any
- * part of the inventory, that is only worth it if something else can differ, such as the tasks of playbooks.
+ * The sides together with the *private* sources of the inventory, which are kept out of Git and lie only on this
+ * machine. Undefined if there are none, or if the sides are to do without them.
  */
-function mayAddPrivateSources(
-  { options }: SideChoiceRequest,
-  { origins, hasPaths, areSidesNamed }: UsualSides,
-  isNamed: boolean,
-): boolean {
+function addPrivateSources(
+  machine: Machine,
+  { options: { play }, isGuessed }: SideChoiceRequest,
+  { origins, located, hasPaths, areSidesNamed }: UsualSides,
+): UsualSides['origins'] | undefined {
   // With `REV:PATH` or two paths, the sides have just what the operands name.
-  if (areSidesNamed) return false;
-  if (!isAbsent(origins)) return true;
-  // From here on, neither side has the inventory (`isAbsent`).
-  if (hasPaths) return options.play.asksForTasks;
-  const { files } = origins.new.analysis;
-  return isNamed || hasPlaybooks(files, files.system.realPath(runFolder(files.system)));
+  if (areSidesNamed) return undefined;
+  const onThisMachine = located.ok ? located.value : undefined;
+  // True if `-i` or a setting names the inventory, and it does not come from a search.
+  const isNamed = onThisMachine?.origin !== 'found' && isGuessed !== true;
+  const isOnSomeSide = !isAbsent(origins);
+  // An inventory that neither side has is only worth adding if something else can differ, such as the tasks.
+  if (!isOnSomeSide) {
+    const { files } = origins.new.analysis;
+    const mayDiffer = hasPaths
+      ? play.asksForTasks
+      : isNamed || hasPlaybooks(files, files.system.realPath(runFolder(files.system)));
+    if (!mayDiffer) return undefined;
+  }
+  // The sides hide the private sources from a published review, and also if only a search has led to them.
+  const areRead = !play.isPublished && (isNamed || isOnSomeSide);
+  return withPrivateSources(machine, origins, onThisMachine, areRead);
 }

@@ -7,13 +7,13 @@
  * - the *guests*, for groups and hosts that no play names, but whose variables the change concerns.
  *
  * A *term* is one name or wildcard in the `hosts` pattern of a play, such as `web` in `web:!db`.
- * Loads late: only a project whose hosts are not known needs it.
  */
 import type { PlayRun } from '../../analysis/traces/steps.js';
 import type { StandInHost, UnknownHosts } from '../../ansible/layers/unknown-hosts.js';
 import { compileGlob } from '../../inventory/patterns/glob.js';
 import { patternOf } from '../../analysis/playbooks/model.js';
 import { canCreate, listCreated } from '../../analysis/playbooks/run-time.js';
+import { pushAll } from '../../base/data/arrays.js';
 import { memo } from '../../base/data/memo.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
 import { hostOfNoGroup, isStandInName, nameStandIn } from '../../base/text/stand-in-names.js';
@@ -44,40 +44,17 @@ export function planStandIns(sides: Both<PlaySide>, inGit: readonly string[]): S
       .takeVisible()
       .planned.flatMap((planned) => (planned.play.service ? [] : planned.open().run)),
   );
-  const patterns = mapBoth(runs, (list) => new Set(list.map(({ play }) => patternOf(play))));
-  const standInsByPattern = new Map<string, readonly StandInHost[]>();
-  // For each term, the patterns that have it and how they use it. With the plays `a:b` and `c:!db`, both `a` and `b`
-  // have only `added a:b`, and so are used in the same way, while `db` has `excluded c:!db`.
-  const usesByTerm = new Map<string, Set<string>>();
-  for (const key of ['new', 'old'] as const) {
-    const resolve = createTermResolver(sides[key], owners);
-    for (const run of runs[key]) {
-      const pattern = patternOf(run.play);
-      for (const [usage, terms] of Object.entries(run.listTerms()))
-        for (const term of terms)
-          memo(usesByTerm, term, () => new Set()).add(`${usage} ${pattern}`);
-      const isEdited = !patterns[otherOf(key)].has(pattern);
-      const standIns = listForPlay(run, resolve, isEdited);
-      standInsByPattern.set(
-        pattern,
-        distinct([...(standInsByPattern.get(pattern) ?? []), ...standIns]),
-      );
-    }
-  }
+  const ofPlays = listForPlays(sides, runs, owners);
   const namesWithVariables = new Set(namesOf(owners));
   const hasReadableSource = sides.new.inventory.sourceFiles.length > 0;
-  // Groups that the plays use in the same way get the same key, and share a stand-in. A group gets no key if it has
-  // variables, or if a readable source of the inventory may give it some.
-  const sharingKeyOf = (group: string): string | undefined =>
-    hasReadableSource || namesWithVariables.has(group)
-      ? undefined
-      : [...(usesByTerm.get(group) ?? [])].join('\n');
-  const ofPlays = [...standInsByPattern.values()].flat();
+  // A readable source of the inventory may give variables to any group.
+  const mayHaveVariables = (group: string): boolean =>
+    hasReadableSource || namesWithVariables.has(group);
   const { guests, leftOut } = inviteGuests(sides, { owners, edited, ofPlays });
   return {
     standIns: distinct([
       { name: hostOfNoGroup, groups: [] },
-      ...joinAlike(distinct(ofPlays), sharingKeyOf),
+      ...joinAlike(distinct(ofPlays), runs, mayHaveVariables),
       ...listMovedChildren(sides),
       ...guests,
     ]),
@@ -86,6 +63,26 @@ export function planStandIns(sides: Both<PlaySide>, inGit: readonly string[]): S
     switches: findSwitches(sides, edited, owners),
     leftOut,
   };
+}
+
+/** The stand-ins that the patterns of all plays call for. Those of the new side come first. */
+function listForPlays(
+  sides: Both<PlaySide>,
+  runs: Both<readonly PlayRun[]>,
+  owners: readonly Owner[],
+): readonly StandInHost[] {
+  const patterns = mapBoth(runs, (list) => new Set(list.map(({ play }) => patternOf(play))));
+  const standInsByPattern = new Map<string, StandInHost[]>();
+  for (const key of ['new', 'old'] as const) {
+    const resolve = createTermResolver(sides[key], owners);
+    for (const run of runs[key]) {
+      const pattern = patternOf(run.play);
+      const isEdited = !patterns[otherOf(key)].has(pattern);
+      const ofPattern = memo(standInsByPattern, pattern, () => []);
+      pushAll(ofPattern, listForPlay(run, resolve, isEdited));
+    }
+  }
+  return [...standInsByPattern.values()].flatMap(distinct);
 }
 
 /** A stand-in for each group that is the child of another on only one side, since its hosts gain or lose plays. */
@@ -107,18 +104,25 @@ function inGroups(groups: readonly string[]): readonly StandInHost[] {
 }
 
 /**
- * One stand-in serves the groups that have no variables and are in the same plays, as `a` and `b` may be with
- * `hosts: a:b`. `sharingKeyOf` is equal for such groups, and undefined for one that has or may have variables.
+ * Lets one stand-in serve the groups that have no variables, and that the plays use in the same way. With the plays
+ * `a:b` and `c:!db`, both `a` and `b` have only the use `added a:b`, and are joined. `db` has the use `excluded c:!db`.
  */
 function joinAlike(
   standIns: readonly StandInHost[],
-  sharingKeyOf: (group: string) => string | undefined,
+  runs: Both<readonly PlayRun[]>,
+  mayHaveVariables: (group: string) => boolean,
 ): readonly StandInHost[] {
+  const usesByTerm = new Map<string, Set<string>>();
+  for (const run of [...runs.new, ...runs.old])
+    for (const [usage, terms] of Object.entries(run.listTerms()))
+      for (const term of terms)
+        memo(usesByTerm, term, () => new Set()).add(`${usage} ${patternOf(run.play)}`);
   const alike = splitBy(standIns, (standIn) => {
     const [group = '', otherGroup] = standIn.groups;
     const isOfOneGroup = isStandInName(standIn.name) && otherGroup === undefined;
-    // A stand-in without a key is its own key, and so stays alone.
-    return (isOfOneGroup ? sharingKeyOf(group) : undefined) ?? standIn;
+    // A stand-in that is its own key stays alone.
+    if (!isOfOneGroup || mayHaveVariables(group)) return standIn;
+    return [...(usesByTerm.get(group) ?? [])].join('\n');
   });
   return alike.map(([first, ...absorbed]) => ({
     ...first,

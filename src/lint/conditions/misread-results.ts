@@ -5,7 +5,8 @@
  *     - {package: {name: git}, when: probe is failed}          # never true
  *     - {command: make, when: not (probe or fetched.changed)}  # `probe` is a map, and always true
  *
- * `is changed` after `changed_when: false` is the same mistake as the first. All reads after one such keyword are one finding.
+ * `is changed` after `changed_when: false` is the same mistake as the first. All reads after one such keyword are one
+ * finding.
  *
  * A read `asks` for an outcome (`failed` or `changed`), or for the `whole` result. A `Registration` is a task that
  * registers the name. A read is reported only if it is wrong for every task that may have registered it.
@@ -52,8 +53,8 @@ export function findMisreadResults(
   const listRegistrations = openRegistrations(files, hosts);
   const findings = new Map<string, RuleFinding>();
   for (const conditions of listConditions(project))
-    for (const [condition, written] of listReads(conditions)) {
-      const read = resolveItem(written, conditions);
+    for (const [condition, writtenRead] of listReads(conditions)) {
+      const read = resolveItem(writtenRead, conditions);
       const isMisread = (registration: Registration): boolean =>
         read.asks === 'whole' || isRuledOut(project, read.asks, registration, conditions);
       // Most reads end here, without a search for the definitions of their name.
@@ -61,7 +62,7 @@ export function findMisreadResults(
       const registrations = listRegistrations(read.name, conditions);
       const [first] = registrations;
       if (first === undefined || !registrations.every(isMisread)) continue;
-      if (isHarmless(written, condition, conditions)) continue;
+      if (isHarmless(writtenRead, condition, conditions)) continue;
       if (isUnusedThirdParty(project, condition.source.path)) continue;
       const finding = report(read, condition, first);
       findings.set(identify(finding.diagnostic), finding);
@@ -175,6 +176,7 @@ function report(
     });
     return {
       ...foldRepeats(finding, { key: keyOfSpan(condition), name }),
+      // The finding is dropped if the same condition is reported as broken. Only the code and the place are compared.
       yieldsTo: [diagnostic('lint/broken-condition', condition, '')],
     };
   }

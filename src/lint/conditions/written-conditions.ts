@@ -103,6 +103,7 @@ export function parseTaskSources(project: Project, test?: TextTest): readonly No
   });
 }
 
+/** Matches keywords such as `register`, a few modules, and full names such as `ansible.builtin.copy`. */
 const keyOfAnsible =
   /^(?:hosts|import_playbook|block|register|become|delegate_to|loop|with_\w+|\w+_when|debug|fail|shell|\w+\.\w+\.\w+)$/;
 
@@ -124,6 +125,7 @@ export function listUnreadTasks(project: Project): readonly Gap[] {
   );
 }
 
+/** A quick test for a text with `when:`, `"until":` or `that=`. It also matches `changed_when:` and `failed_when:`. */
 function mayHaveCondition(text: string): boolean {
   return /(?:when|until|that)["']? *[:=]/.test(text);
 }

@@ -28,36 +28,21 @@ import { oncePerObject } from '../../base/data/memo.js';
 import type { FileLayer } from '../../inventory/resolve/host-files.js';
 import type { VarsUse } from '../../analysis/vars-use/vars-use.js';
 
-/**
- * `replacements` has the values that beat the unused one, in one list for each combination of layers that hosts have.
- * If `web1` and `web2` each override `port` in their `host_vars`, there are two lists with one value each.
- * `use` finds what else reads a variables file, and `doubts` finds the unread sources that could refute a finding.
- */
+/** `use` finds what else reads a variables file, and `doubts` the unread sources that could refute a finding. */
 export function checkUnusedValue(
   value: UnusedValue,
   { use, groups, doubts }: OverrideContext,
 ): readonly Foldable[] {
-  const { layer, entry, replacements } = value;
-  const file = isFileLayer(layer) ? layer : undefined;
+  const { layer, entry } = value;
   // The value may take effect in another place.
-  if (isAliased(value) || (file && isReadByPath(file, use))) return [];
-  const isReadByOtherInventory = file !== undefined && isReadByOthers(file, use);
-  /** The highest replacement whose layer passes the test, for each combination of layers. Undefined if one has none. */
-  const findOnAllHosts = (test: (high: Layer) => boolean): readonly Setting[] | undefined => {
-    const winners = replacements.map((list) => list.findLast((high) => test(high.layer)));
-    return winners.every((high) => high !== undefined) ? winners : undefined;
-  };
-  // Names a source of the inventory that was not read, and that may add hosts which get the value.
-  const findUnreadSource = (): string | undefined =>
-    file
-      ? doubts.ofMembers(file.kind, file.owner)
-      : layer.name && doubts.ofMembers('group_vars', layer.name);
+  if (isAliased(value) || (isFileLayer(layer) && isReadByPath(layer, use))) return [];
+  const isReadByOtherInventory = isFileLayer(layer) && isReadByOthers(layer, use);
   // Whether hosts besides the known ones may get the value. For `all`, the implicit `localhost` is such a host.
   const mayReachOtherHosts = (): boolean =>
     isReadByOtherInventory ||
     layer.name === 'all' ||
     groups.mayGrow(layer.name ?? '') ||
-    findUnreadSource() !== undefined;
+    findUnreadSource(layer, doubts) !== undefined;
   // Whether every host that gets the losing layer must get the layer `high` too.
   const winsOnNewHostsToo = (high: Layer): boolean => {
     // Another inventory has other groups, so only a file for the same group in the same folder is certain to apply.
@@ -71,26 +56,56 @@ export function checkUnusedValue(
       (high.name !== undefined && groups.contains(high.name, layer.name))
     );
   };
-  // Whether a file in `group_vars` beats a group in the inventory file without being for that group or a child of it,
-  // as `group_vars/all.yml` beats `[web:vars]`.
-  const isFileOverInventory = (high: Layer): boolean =>
-    layer.kind === 'group' &&
-    high.kind === 'group_vars' &&
-    !groups.contains(layer.name ?? '', high.name ?? '');
-
   // For `port` in `[web:vars]`, a winner in `group_vars/web.yml` is permanent, since it wins on a new host too. Winners
   // in the `host_vars` of each host are not.
-  const permanentWinners = findOnAllHosts(winsOnNewHostsToo);
+  const permanentWinners = findWinners(value, winsOnNewHostsToo);
   // A host that we do not know may still get the value.
   if (permanentWinners === undefined && mayReachOtherHosts()) return [];
   // These two kinds of winners make a warning. Any other winner only overrides a default.
-  const surprisingWinners = permanentWinners ?? findOnAllHosts(isFileOverInventory);
-  const winners = surprisingWinners ?? findOnAllHosts(() => true) ?? [];
+  const surprisingWinners =
+    permanentWinners ?? findWinners(value, (high) => isFileOverInventory(high, layer, groups));
+  const winners = surprisingWinners ?? findWinners(value, () => true) ?? [];
   const differentWinner = winners.find((high) => !isSameData(high.entry.value, entry.value));
   const winner = differentWinner ?? winners[0];
   if (winner === undefined) return [];
   const outcome = surprisingWinners ? 'lost' : 'default';
   return [reportUnused(value, winner, judge(value, differentWinner ? outcome : 'repeated'))];
+}
+
+/**
+ * The highest value that beats the unused one and whose layer passes the test, for each combination of layers that
+ * hosts have. If `web1` and `web2` each override `port` in their `host_vars`, there are two such winners. Undefined if
+ * some host has none.
+ */
+function findWinners(
+  { replacements }: UnusedValue,
+  test: (high: Layer) => boolean,
+): readonly Setting[] | undefined {
+  const winners = replacements.map((list) => list.findLast((high) => test(high.layer)));
+  return winners.every((high) => high !== undefined) ? winners : undefined;
+}
+
+/** Names a source of the inventory that was not read, and that may add hosts which get the layer. */
+function findUnreadSource(layer: Layer, doubts: OverrideContext['doubts']): string | undefined {
+  return isFileLayer(layer)
+    ? doubts.ofMembers(layer.kind, layer.owner)
+    : layer.name && doubts.ofMembers('group_vars', layer.name);
+}
+
+/**
+ * Whether a file in `group_vars` beats a group in the inventory file without being for that group or a child of it, as
+ * `group_vars/all.yml` beats `[web:vars]`.
+ */
+function isFileOverInventory(
+  high: Layer,
+  layer: Layer,
+  groups: OverrideContext['groups'],
+): boolean {
+  return (
+    layer.kind === 'group' &&
+    high.kind === 'group_vars' &&
+    !groups.contains(layer.name ?? '', high.name ?? '')
+  );
 }
 
 /** Whether a play loads the file by its path, or a link makes it the file of another group or host too. */

@@ -51,12 +51,6 @@ export function findListsAsText(
   );
   const origins = openOrigins(files, hosts);
   const listDefinitions = indexDefinitions(files, hosts);
-  // The author knows that the value may be text if the file tests its type, or a `set_fact` parses it.
-  const isHandled = (name: string, source: Source): boolean =>
-    listTypeTested(source).has(name) ||
-    (listDefinitions(name, source.path) ?? []).some(
-      ({ kind, value }) => kind === 'set_fact' && parsesText(value),
-    );
   const findings = new Map<string, RuleFinding>();
   for (const parsed of texts.filter(mayReadList)) {
     const { value, span } = parsed.text;
@@ -66,8 +60,12 @@ export function findListsAsText(
       // The offsets of an operand count from the end of a `#jinja2:` header, if there is one.
       const code = value.slice(start + parsed.headerLength, end + parsed.headerLength);
       const carriers = listWords(code).filter((word) => allCarriers.has(word));
-      return carriers.length > 0 && !carriers.some((name) => isHandled(name, span.source));
+      return (
+        carriers.length > 0 &&
+        !carriers.some((name) => isHandledAsText(name, span.source, listDefinitions))
+      );
     };
+    // The play, blocks and task around the text, which decide the definitions that reach it.
     const place = findReader(project, span);
     for (const need of listNeeds(parsed, place, origins, isWorthFollowing))
       for (const origin of need.values.filter((node) => staysText(node, need.reader))) {
@@ -77,6 +75,20 @@ export function findListsAsText(
       }
   }
   return [...findings.values()];
+}
+
+/** Whether the author knows that a variable may be text: the file that reads it tests its type, or a fact parses it. */
+function isHandledAsText(
+  name: string,
+  source: Source,
+  listDefinitions: ReturnType<typeof indexDefinitions>,
+): boolean {
+  return (
+    listTypeTested(source).has(name) ||
+    (listDefinitions(name, source.path) ?? []).some(
+      ({ kind, value }) => kind === 'set_fact' && parsesText(value),
+    )
+  );
 }
 
 /**

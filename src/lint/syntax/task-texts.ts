@@ -16,7 +16,7 @@ import { listRounds, otherHost, type Step } from '../../analysis/traces/steps.js
 import { indexPossibleSteps } from '../../analysis/traces/written-scopes.js';
 import { entriesIn, itemsOf, stringAt, textOf } from '../../analysis/playbooks/fields.js';
 import { listSpellings, locate, startOfPlay } from '../../analysis/playbooks/locate-files.js';
-import type { Project } from '../../analysis/playbooks/model.js';
+import type { Project, TaskScope } from '../../analysis/playbooks/model.js';
 import { hasFixedText, toPattern, isTemplated } from '../../analysis/jinja/name-pattern.js';
 import {
   keyOfFiles,
@@ -75,21 +75,13 @@ export function listTaskTexts(project: Project): TaskTexts {
   const fixedSources = new Set<string>();
   // A scope is a role in a play, or the play's own tasks. Scopes with the same files are read once.
   for (const sameScopes of groupedBy(listScopes(project), keyOfFiles).values()) {
-    const [{ play, use }] = sameScopes;
-    const place = { ...startOfPlay(project, play), role: use?.role };
-    // The keywords of a play, and the `when` of a role entry, are evaluated in any run.
-    const alwaysReached = { listPlaces: () => [place], isReached: () => true };
-    // `use` is the use of a role, and is undefined for the play's own tasks.
-    if (use === undefined) pushAll(texts, listInOwner(play.node, alwaysReached));
-    for (const scope of sameScopes)
-      if (scope.use?.how === 'roles' || scope.use?.how === 'dependency')
-        pushAll(texts, listInConditions(nodeAt(scope.use.node, 'when'), alwaysReached));
-    const seen = new Set<Node>();
+    pushAll(texts, listAroundTasks(project, sameScopes));
+    const seenOwners = new Set<Node>();
     for (const task of listTasks(project, sameScopes[0])) {
       // A step is one place at which a run may come to the task. A task without steps is not reached.
       const listSteps = once(() =>
         [...new Set(sameScopes.map((scope) => scope.play))].flatMap(
-          (user) => indexPossibleSteps(project, user, task.place.file).get(task.node) ?? [],
+          (play) => indexPossibleSteps(project, play, task.place.file).get(task.node) ?? [],
         ),
       );
       const usage = {
@@ -98,8 +90,8 @@ export function listTaskTexts(project: Project): TaskTexts {
         task,
       };
       // A block is read once, with the first of its tasks.
-      for (const owner of [...task.blocks, task.node].filter((node) => !seen.has(node))) {
-        seen.add(owner);
+      for (const owner of [...task.blocks, task.node].filter((node) => !seenOwners.has(node))) {
+        seenOwners.add(owner);
         pushAll(texts, listInOwner(owner, usage));
         for (const entry of entriesIn(nodeAt(owner, 'vars')))
           variables.push({ name: entry.key, entry, usage });
@@ -107,10 +99,29 @@ export function listTaskTexts(project: Project): TaskTexts {
       if (task.action === 'assert')
         pushAll(texts, listInConditions(nodeAt(task.args, 'that'), usage));
       fixedSources.add(basename(stringAt(task.args, 'src') ?? ''));
-      if (task.action === 'template') pushAll(texts, listRendered(task, listSteps, fixedSources));
+      if (task.action === 'template') pushAll(texts, listRendered(usage, listSteps, fixedSources));
     }
   }
   return { texts, variables };
+}
+
+/**
+ * The texts that any run evaluates on its way to the tasks of some scopes: the keywords of the play, or the `when` of
+ * each entry of the role. `use` is the use of a role, and is undefined for the play's own tasks.
+ */
+function listAroundTasks(
+  project: Project,
+  sameScopes: readonly [TaskScope, ...TaskScope[]],
+): readonly JinjaText[] {
+  const [first] = sameScopes;
+  const place = { ...startOfPlay(project, first.play), role: first.use?.role };
+  const alwaysReached = { listPlaces: () => [place], isReached: () => true };
+  if (first.use === undefined) return listInOwner(first.play.node, alwaysReached);
+  return sameScopes.flatMap(({ use }) =>
+    use?.how === 'roles' || use?.how === 'dependency'
+      ? listInConditions(nodeAt(use.node, 'when'), alwaysReached)
+      : [],
+  );
 }
 
 /** The texts in the keywords and arguments of a play, a block or a task. */
@@ -164,16 +175,17 @@ export function listInConditions(conditions: Node | undefined, usage: Usage): re
  *   may copy it, or render it with other delimiters.
  */
 function listRendered(
-  task: PlacedTask,
+  usage: Usage & { readonly task: PlacedTask },
   listSteps: () => readonly Step[],
   fixedSources: ReadonlySet<string>,
 ): readonly JinjaText[] {
+  const { task } = usage;
   const { place, args } = task;
   const src = nodeAt(args, 'src');
   const written = textOf(src);
   if (src === undefined || written === undefined) return [];
   // The values of `src` in all iterations. They are evaluated for `otherHost`, a host whose variables are unknown.
-  const listNames = once(() =>
+  const listSrcValues = once(() =>
     listSteps()
       .flatMap((step) => listRounds(step, otherHost))
       .map((variables) => textOf(nodeOf(variables.evaluate(src)))),
@@ -194,12 +206,8 @@ function listRendered(
         name === undefined ? mayBeChosen() : locate(place, 'templates', name).paths[0] === path;
       const isReached = (): boolean =>
         !listSteps().some(mayInheritDelimiters) &&
-        (isTemplated(written) ? listNames().some(leadsHere) : listSteps().length > 0);
-      return readTemplate(place.project, path, options, {
-        listPlaces: () => [place],
-        isReached,
-        task,
-      });
+        (isTemplated(written) ? listSrcValues().some(leadsHere) : usage.isReached());
+      return readTemplate(place.project, path, options, { ...usage, isReached });
     });
   });
 }

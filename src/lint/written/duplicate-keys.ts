@@ -95,13 +95,15 @@ const collectMeanings = oncePerObject((item: Item): ReadonlySet<string> => {
   );
 });
 
+const usualAdvice = 'keep the one that is right';
+
 function adviseInTasks({ key = '', parent }: Item): string {
-  if (listKeyword.test(key)) return 'put both values into one list, or keep the one that is right';
+  if (listKeyword.test(key)) return `put both values into one list, or ${usualAdvice}`;
   // A second `name` in an item of a list usually starts the next task.
   const mayLackDash = key === 'name' && parent?.key === undefined && parent?.form === 'block';
   return mayLackDash
-    ? 'keep the one that is right, or add the `-` that starts the second entry'
-    : 'keep the one that is right';
+    ? `${usualAdvice}, or add the \`-\` that starts the second entry`
+    : usualAdvice;
 }
 
 /** Reports an earlier copy of a key. It is a warning if something in its value is missing from the last copy. */
@@ -117,10 +119,7 @@ function reportDuplicate(first: Item, last: Item, isInTasks: boolean): Diagnosti
     return asHint(report(', and only aliases use the first value', 'rename the first key'));
   if (lost.length === 0) return asHint(report(', but nothing is lost', 'remove the first one'));
   return lostKeys.length === 0
-    ? report(
-        ', so the first value is lost',
-        isInTasks ? adviseInTasks(first) : 'keep the one that is right',
-      )
+    ? report(', so the first value is lost', isInTasks ? adviseInTasks(first) : usualAdvice)
     : report(
         `, so ${someNames(lostKeys)} ${agreeing(lostKeys, 'is', 'are')} lost`,
         'merge the two',

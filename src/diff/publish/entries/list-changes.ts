@@ -63,37 +63,38 @@ interface Described {
   readonly description: CallDescription;
 }
 
+/** An entry to which more hosts can be added, with their playbooks and causes. */
+type SharedEntry = CallChange & Record<'hosts' | 'playbooks' | 'causes', string[]>;
+
 export function listCallChanges(
   sides: Both<PlaySide>,
   { differences, catalogs }: CatalogDiff,
   presentation: Presentation,
 ): readonly CallChange[] {
   const describe = createDescriber(presentation);
-  const changes = new Map<
-    string,
-    CallChange & Record<'hosts' | 'playbooks' | 'causes', string[]>
-  >();
+  const changes = new Map<string, SharedEntry>();
   const playbookOf = oncePerObject((run: PlayRun) => namePlaybook(sides, run));
   for (const [host, ofHost] of groupedBy(selectShown(differences), ({ host }) => host)) {
-    // Ansible never visits a removed host again, so an entry that only says "may change" is dropped for it.
+    // Step 1. Ansible never visits a removed host again, so what only "may change" is dropped for it.
     const isRemoved = catalogs.old.hasHost(host) && !catalogs.new.hasHost(host);
     const { kept, readers } = foldReaders(
       ofHost
         .flatMap(describe)
         .filter(({ description }) => !isRemoved || description.status !== 'may change'),
     );
-    for (const items of groupByTask(kept, playbookOf)) {
-      const { step } = items[0].call;
-      const { standIn } = items[0].difference;
-      const { span, ...description } = joinDescriptions(items);
+    for (const ofTask of groupByTask(kept, playbookOf)) {
+      // Step 2.
+      const { step } = ofTask[0].call;
+      const { standIn } = ofTask[0].difference;
+      const { span, ...description } = joinDescriptions(ofTask);
       const change = {
         ...description,
-        readers: unite(items, ({ call }) => [...(readers.get(call.step) ?? [])]),
-        // An entry for the made-up host shows the `hosts` pattern of its play in place of hosts.
+        readers: unite(ofTask, ({ call }) => [...(readers.get(call.step) ?? [])]),
+        // `otherHost` is made up for a play without hosts. Its entry shows the `hosts` pattern of that play instead.
         standIn: host === otherHost ? (standIn ?? patternOf(step.play)) : undefined,
       };
-      // Hosts with the same key share an entry. A failing change may have a `missingName`, with the place where each
-      // host used to define that name. In the key, `keyOfFailure` replaces this field with a text without the place.
+      // Step 3. The `missingName` of a failure says where this host used to define the name. Hosts may differ in that
+      // place and still share an entry, so the key has `keyOfFailure` instead, which lacks the place.
       const missingName = change.status === 'fails' && keyOfFailure(change);
       const key = formatLocation(span) + JSON.stringify({ ...change, missingName });
       const { hosts, playbooks, causes } = memo(changes, key, () => ({
@@ -103,7 +104,7 @@ export function listCallChanges(
         playbooks: [],
         causes: [],
       }));
-      for (const { difference } of items) pushAll(causes, presentation.findCauses(difference));
+      for (const { difference } of ofTask) pushAll(causes, presentation.findCauses(difference));
       const playbook = playbookOf(step.run);
       if (host !== otherHost) hosts.push(host);
       if (playbook !== '' && !playbooks.includes(playbook)) playbooks.push(playbook);
@@ -147,7 +148,6 @@ const maxReasons = 10;
  */
 function joinDescriptions(items: readonly [Described, ...Described[]]): CallDescription {
   const descriptions = items.map(({ description }) => description);
-
   // A new failure takes precedence, so that the entry keeps it.
   const first = descriptions.find(isNewFailure) ?? items[0].description;
   // Each item may have another part that could not be read, so these reasons are joined.
@@ -158,7 +158,6 @@ function joinDescriptions(items: readonly [Described, ...Described[]]): CallDesc
     ...first,
     ...(reasons.length > 1 && { reason: [...new Set(reasons)].slice(0, maxReasons).join('; ') }),
     lines: distinctLines(descriptions.flatMap(({ lines }) => lines)),
-
     conditions: joinConditions(descriptions.map(({ conditions }) => conditions)),
     guards: joinConditions(descriptions.map(({ guards }) => guards)),
     labels: keepShared(descriptions.map(({ labels }) => labels)),
@@ -183,8 +182,8 @@ function createDescriber({
     const call = latestOf(calls);
     const describe = (): CallDescription | undefined =>
       describeDifference(difference, call, isInFiles(difference), hiding);
-    // The cache is found by the two calls, which many hosts share. `otherInputs` must list everything else that
-    // `describeDifference` reads.
+    // The key of the cache is the two calls, which many hosts share, and `otherInputs`. That list must have everything
+    // else that `describeDifference` reads.
     const otherInputs = [
       hasMoved,
       suspects, // The changed names that an unevaluated part of the calls may read.

@@ -68,6 +68,7 @@ export function* pairPlaybooks(
   skipsUnaffected: boolean,
 ): Generator<PlaybookPair> {
   const isReached = createPlayTest(catalogs.new.plays.project, edits);
+  // The runs of the plays that have hosts.
   const runsByPlay = new Map<Play, PlayRun[]>();
   for (const pair of pairPlanned(sides, catalogs)) {
     // A playbook is compared if it gains or loses a play, or if the change may reach one of its plays. The old plays
@@ -86,7 +87,10 @@ export function* pairPlaybooks(
     yield { catalogs, hosts, stops: mapBoth(runs, (ofSide) => ofSide.flatMap(listStops)) };
   }
   yield pairComponents(sides);
-  yield* pairForMadeUpHosts(sides, edits, runsByPlay);
+  const playPairs = pairPlays(sides, (play) => !isDeploy(play));
+  yield* pairPlaysWithoutHosts(sides, playPairs, edits, runsByPlay);
+  // If the hosts of the inventory are made up, they already stand for the created ones.
+  if (areHostsKnown(sides.new)) yield* pairPlaysOfCreatedHosts(sides, playPairs, edits, runsByPlay);
 }
 
 /** The catalogs prepare their calls to be compared. */
@@ -112,32 +116,20 @@ const openWithLocalhost = oncePerObject(({ plays, inventory, side }: PlaySide) =
   ),
 );
 
-/**
- * Pairs the plays that use an edited file for a made-up host, `otherHost`: first those that no host runs, and then
- * those that select a host which an earlier `add_host` creates. `runsByPlay` has the runs of the plays that have hosts.
- */
-function* pairForMadeUpHosts(
+/** One play on both sides. It is undefined on a side that lacks it. */
+type PlayPair = Both<Play | undefined>;
+
+/** The pairs for the plays that use an edited file, but that no host runs. */
+function* pairPlaysWithoutHosts(
   sides: Both<PlaySide>,
+  pairs: readonly PlayPair[],
   edits: Edits,
   runsByPlay: ReadonlyMap<Play, readonly PlayRun[]>,
 ): Generator<PlaybookPair> {
-  const pairs = pairPlays(sides, (play) => !isDeploy(play));
-  const toPair = (
-    plays: Both<Play | undefined>,
-    groups: readonly string[],
-    standIn: string,
-  ): PlaybookPair => {
-    const catalogs = mapBoth(sides, openWithLocalhost);
-    const stops = mapBoth(plays, (play, key) =>
-      play ? listStops(runWithStandIn(catalogs[key], play, groups)) : [],
-    );
-    return { catalogs, stops, hosts: [otherHost], standIn };
-  };
   // In an inventory with no host at all, a changed variable makes every play count, since nothing else would show it.
   const isEveryPlayReached =
     edits.changedVariables.length > 0 &&
     sideKeys.every((key) => sides[key].inventory.listHosts().length === 0);
-  // First, the plays that no host runs.
   for (const pair of pairs) {
     const plays = listPresent(pair);
     const hasHosts = plays.some((play) => runsByPlay.has(play));
@@ -145,11 +137,17 @@ function* pairForMadeUpHosts(
     if (hasHosts || !isReached) continue;
     const latest = latestOf(pair);
     const groups = listGroupsOfPlay(openWithLocalhost(sides[pair.new ? 'new' : 'old']), latest);
-    yield toPair(pair, groups, patternOf(latest));
+    yield pairForMadeUpHost(sides, pair, groups, patternOf(latest));
   }
-  // Second, the plays for hosts that `add_host` creates. If the hosts of the inventory are made up too, they already
-  // stand for the created ones.
-  if (!areHostsKnown(sides.new)) return;
+}
+
+/** The pairs for the plays that use an edited file, and select a host which an earlier `add_host` creates. */
+function* pairPlaysOfCreatedHosts(
+  sides: Both<PlaySide>,
+  pairs: readonly PlayPair[],
+  edits: Edits,
+  runsByPlay: ReadonlyMap<Play, readonly PlayRun[]>,
+): Generator<PlaybookPair> {
   for (const pair of pairs) {
     const runs = mapBoth(pair, (play) => (play && runsByPlay.get(play)) ?? []);
     const bothRuns = concatBoth(runs);
@@ -165,9 +163,24 @@ function* pairForMadeUpHosts(
         (ofSide) => ofSide.find((run) => hosts.some((host) => selectsCreated(run, host)))?.play,
       );
       const play = selectingPlays.new ?? selectingPlays.old;
-      if (play) yield toPair(selectingPlays, hosts[0].groups, pattern || patternOf(play));
+      if (play)
+        yield pairForMadeUpHost(sides, selectingPlays, hosts[0].groups, pattern || patternOf(play));
     }
   }
+}
+
+/** The pair that runs one play for the made-up host `otherHost`, as a member of the `groups`. */
+function pairForMadeUpHost(
+  sides: Both<PlaySide>,
+  plays: PlayPair,
+  groups: readonly string[],
+  standIn: string,
+): PlaybookPair {
+  const catalogs = mapBoth(sides, openWithLocalhost);
+  const stops = mapBoth(plays, (play, key) =>
+    play ? listStops(runWithStandIn(catalogs[key], play, groups)) : [],
+  );
+  return { catalogs, stops, hosts: [otherHost], standIn };
 }
 
 /**
@@ -217,20 +230,18 @@ function hasEditedHost(planned: PlannedPlay, { hosts }: Edits): boolean {
 
 /** Returns a function that says, without tracing a play, whether the change may reach it. */
 function createPlayTest(project: Project, edits: Edits): (planned: PlannedPlay) => boolean {
-  // `spread` has the *words* that the change may affect: variables, groups, and `playHosts` for the hosts of a play.
+  // A *word* is anything that a template can read: a variable, a group, or `playHosts` for the hosts of a play.
+  // `spread.words` are those that the change may affect, and `spread.variables` are the variables among them.
   const { spread, origins, changedVariables } = edits;
-  /**
-   * Whether a host may see a change of another host in one of these words, as through `hostvars`. The *causes* of a
-   * word are the changes that reach it, as a set of bits. `fromOthers()` has the bits that mean "read from another
-   * host".
-   */
+  // Whether a host may see a change of another host in one of these words, as through `hostvars`. `causesOf` gives the
+  // changes that reach the words as a set of bits, and `fromOthers()` has the bits that mean "read from another host".
   const isSeenByOtherHosts = (words: Words): boolean =>
     (spread.causesOf(words) & origins.fromOthers()) !== 0n;
   const namesSeenByOtherHosts = [...spread.variables].filter((name) => isSeenByOtherHosts([name]));
   const changesHostsOfPlays = spread.words.has(playHosts);
   // A text may see the change if it reads changed hosts or groups, or has the name of such a variable. The lookup
   // `inventory_hostnames` may read any group.
-  const mayReadOtherHosts = createTextTest(
+  const hasTextThatSeesChange = createTextTest(
     project,
     (text) =>
       isSeenByOtherHosts([
@@ -239,7 +250,7 @@ function createPlayTest(project: Project, edits: Edits): (planned: PlannedPlay) 
       ]) || namesSeenByOtherHosts.some((name) => hasWord(text, name)),
   );
   // If no host can see a change of another host, the files of the plays need not be searched.
-  const mayAffectOtherHosts =
+  const needsTextSearch =
     changedVariables.length > 0 || namesSeenByOtherHosts.length > 0 || spread.words.has('hostvars');
   return (planned) => {
     const { play } = planned;
@@ -249,7 +260,7 @@ function createPlayTest(project: Project, edits: Edits): (planned: PlannedPlay) 
     if (hasEditedHost(planned, edits)) return true;
     // With `group_by` or `add_host`, any host may get a changed variable.
     if (changedVariables.length > 0 && listCreated(project, [play]).length > 0) return true;
-    return mayAffectOtherHosts && mayReadOtherHosts(play);
+    return needsTextSearch && hasTextThatSeesChange(play);
   };
 }
 
