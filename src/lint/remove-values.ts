@@ -7,7 +7,7 @@
  *
  * Merging all values again after each removal would be slow, so the merge is kept as a tree. Here the tree has three
  * *merge points*: `limits`, `limits.cpu` and `limits.memory`. Each lists its *parts*, the values that are set at its
- * path: 1 and 4 for `limits.cpu`. A removal marks parts as removed, and `keepsValue` checks only their merge points.
+ * path: 1 and 4 for `limits.cpu`. A removal marks parts as removed, and only their merge points are checked.
  */
 import { effectOf } from '../inventory/resolve/overlay.js';
 import type { Entry, Node } from '../formats/yaml/node.js';
@@ -74,7 +74,7 @@ interface RemovalSearch {
   readonly candidates: ReadonlySet<Entry>;
   readonly removed: ReadonlySet<Entry>;
   /** Called for each candidate, with the part that is or contains it. */
-  readonly onEntry: (entry: Entry, part: Part) => void;
+  readonly recordOccurrence: (entry: Entry, part: Part) => void;
 }
 
 /**
@@ -93,20 +93,24 @@ export function* removerFrom(
    * shares a removed entry with another variable, as in `a: &x {cpu: 1}` and `b: *x`. Their merge points cannot be
    * trusted, so they are merged again in full.
    */
-  const changed = new Map<string, Set<readonly Rank[]>>();
-  const setChanged = ({ name, ranks }: RankSequence): void => {
-    memo(changed, name, () => new Set()).add(ranks);
+  const untrusted = new Map<string, Set<readonly Rank[]>>();
+  const distrust = ({ name, ranks }: RankSequence): void => {
+    memo(untrusted, name, () => new Set()).add(ranks);
   };
   const containsCandidate = oncePerObject((entry: Entry) => containsAny(entry, candidates));
   for (const [name, rankLists] of sequences) {
     for (const ranks of rankLists) {
       const sequence = { name, ranks };
-      const onEntry = (entry: Entry, part: Part): void => {
+      const recordOccurrence = (entry: Entry, part: Part): void => {
         memo(occurrences, entry, () => []).push({ sequence, part });
       };
-      if (!isSameWithout(ranks, removed)) setChanged(sequence);
+      if (!isSameWithout(ranks, removed)) distrust(sequence);
       else if (ranks.some((rank) => rank.some(containsCandidate)))
-        createMergePoint(partsOf(ranks, candidates, removed), { candidates, removed, onEntry });
+        createMergePoint(partsOf(ranks, candidates, removed), {
+          candidates,
+          removed,
+          recordOccurrence,
+        });
       yield undefined;
     }
   }
@@ -116,12 +120,12 @@ export function* removerFrom(
     const entryOccurrences = occurrences.get(entry) ?? [];
     removed.add(entry);
     for (const { part } of entryOccurrences) if (part.entry === entry) remove(part, removedParts);
-    const isUnchanged = ({ part }: Occurrence): boolean => keepsValue(part, removed);
+    const isUnchanged = ({ part }: Occurrence): boolean => keepsValueAndOrder(part, removed);
     const sameVariable = entryOccurrences.filter(({ sequence }) => sequence.name === name);
     // `isSameWithout` is the slow check, which merges a sequence with and without the removed entries.
     const isHarmless =
       sameVariable.every(isUnchanged) &&
-      [...(changed.get(name) ?? [])].every((ranks) => isSameWithout(ranks, removed));
+      [...(untrusted.get(name) ?? [])].every((ranks) => isSameWithout(ranks, removed));
     if (!isHarmless) {
       removed.delete(entry);
       for (const part of removedParts) part.isRemoved = false;
@@ -130,7 +134,7 @@ export function* removerFrom(
     // The removal stands. Through an alias, it may have changed the sequences of other variables too.
     for (const occurrence of entryOccurrences)
       if (occurrence.sequence.name !== name && !isUnchanged(occurrence))
-        setChanged(occurrence.sequence);
+        distrust(occurrence.sequence);
     for (const { point } of removedParts) if (point !== undefined) trim(point);
     return true;
   };
@@ -167,14 +171,14 @@ function createMergePoint(parts: readonly Part[], search: RemovalSearch): MergeP
   };
   for (const part of parts) {
     part.point = point;
-    if (search.candidates.has(part.entry)) search.onEntry(part.entry, part);
+    if (search.candidates.has(part.entry)) search.recordOccurrence(part.entry, part);
   }
   if (kind === 'map') addChildren(visible, search);
   // A `mixed` value is merged as a whole, so the candidates inside it have no parts of their own.
   if (kind === 'mixed')
     for (const part of visible)
       for (const entry of withInnerEntries(part.entry).slice(1))
-        if (search.candidates.has(entry)) search.onEntry(entry, part);
+        if (search.candidates.has(entry)) search.recordOccurrence(entry, part);
   return point;
 }
 
@@ -267,26 +271,29 @@ function remove(part: Part, removedParts: Part[]): void {
  * header, `cpu: 1`, `memory: 2` and `cpu: 4` have the positions 0, 1 and 2. Without `cpu: 1`, the value of `limits.cpu`
  * is still 4. But its merge point now starts at 2, behind the `next` one, which starts at 1. So the answer is false.
  */
-function keepsValue(
-  { point, position, children, isRemoved }: Part,
-  removed: ReadonlySet<Entry>,
-): boolean {
+function keepsValueAndOrder(part: Part, removed: ReadonlySet<Entry>): boolean {
+  const { point, position } = part;
   if (point === undefined) return true;
-  const { parts, visibleFrom, kind, value } = point;
-  // A lower part is replaced anyway, so it can affect only the order of keys.
-  if (position >= visibleFrom) {
-    if (kind === 'map') {
-      // The map must still exist, and each key that went with this part must still get its value from another part.
-      if (highest(parts) === undefined) return false;
-      if (isRemoved && !children.every((child) => keepsValue(child, removed))) return false;
-    } else {
-      const visible =
-        kind === 'leaf' ? parts : parts.filter((part) => part.position >= visibleFrom);
-      if (!isSameInOrder(value, mergedValue(kind, visible, removed))) return false;
-    }
-  }
+  // A part below `visibleFrom` is replaced anyway, so it can affect only the order of keys.
+  if (position >= point.visibleFrom && !keepsValue(part, point, removed)) return false;
   // The key must still come before the next one.
   return !hasValue(point) || point.next === undefined || startOf(point) < startOf(point.next);
+}
+
+/** Whether the merge point of a part still has its value. */
+function keepsValue(
+  { children, isRemoved }: Part,
+  { parts, visibleFrom, kind, value }: MergePoint,
+  removed: ReadonlySet<Entry>,
+): boolean {
+  // A map must still exist, and each key that went with this part must still get its value from another part.
+  if (kind === 'map')
+    return (
+      highest(parts) !== undefined &&
+      (!isRemoved || children.every((child) => keepsValueAndOrder(child, removed)))
+    );
+  const visible = kind === 'leaf' ? parts : parts.filter((part) => part.position >= visibleFrom);
+  return isSameInOrder(value, mergedValue(kind, visible, removed));
 }
 
 /** The position of the lowest part that remains, which decides where the key stands in the merged map. */

@@ -63,8 +63,7 @@ export function withNotified(steps: readonly Step[], view: HostSteps): readonly 
 
   const add = (entry: Entry): void => {
     entries.push(entry);
-    if (entry.kind === 'call')
-      for (const name of entry.notifies) pending.push({ name, call: entry });
+    if (isCall(entry)) for (const name of entry.notifies) pending.push({ name, call: entry });
   };
   const note = (call: Call, text: string): unknown => memo(notes, call, () => new Set()).add(text);
   // Each group is one step outside the handlers, or all steps of one flush.
@@ -86,7 +85,7 @@ export function withNotified(steps: readonly Step[], view: HostSteps): readonly 
   }
   return entries.map((entry) => {
     const addedNotes = notes.get(entry);
-    return addedNotes && entry.kind === 'call'
+    return addedNotes && isCall(entry)
       ? { ...entry, notes: [...entry.notes, ...addedNotes] }
       : entry;
   });
@@ -133,7 +132,7 @@ function runHandlers(steps: readonly Step[], view: HostSteps, state: FlushState)
   // to no handler, such as the start of a file of handlers, is a key of its own.
   const waiting = new Map(groupedBy(steps, (step) => findHandler(step) ?? step));
   const handlers = [...waiting.keys()].filter((step) => findHandler(step) === step);
-  const listPicked = followNotifications(handlers, view, state);
+  const findNotifiedHandlers = followNotifications(handlers, view, state);
   // If a play uses a role twice, this maps the steps of its handlers to the same steps in the last use.
   const counterparts = findCounterparts(steps);
   /** Whether the same handler in the last use of its role runs too, and makes the same calls. */
@@ -141,7 +140,7 @@ function runHandlers(steps: readonly Step[], view: HostSteps, state: FlushState)
     const counterpart = counterparts.get(step);
     return (
       counterpart !== undefined &&
-      listPicked().has(findHandler(counterpart) ?? counterpart) &&
+      findNotifiedHandlers().has(findHandler(counterpart) ?? counterpart) &&
       isCoveredBy(view.callsOf(step), view.callsOf(counterpart))
     );
   };
@@ -153,11 +152,11 @@ function runHandlers(steps: readonly Step[], view: HostSteps, state: FlushState)
       // - undefined: nothing has notified the handler so far, so it keeps waiting;
       // - false: it is notified, but Ansible may pick another handler of the same name;
       // - true: it is the one that Ansible picks, or the step belongs to no handler, and so always counts.
-      const isSure = findHandler(handler) === undefined || listPicked().get(handler);
+      const isSure = findHandler(handler) === undefined || findNotifiedHandlers().get(handler);
       if (isSure === undefined) continue;
       waiting.delete(handler);
       for (const entry of handlerSteps.filter((step) => !isRepeat(step)).flatMap(view.entriesOf))
-        if (entry.kind === 'call' && !isSure)
+        if (isCall(entry) && !isSure)
           state.add({ ...entry, conditions: [...entry.conditions, pickedCondition] });
         else if (entry.kind !== 'skipped') state.add(entry);
     }
@@ -166,24 +165,14 @@ function runHandlers(steps: readonly Step[], view: HostSteps, state: FlushState)
 
 /**
  * Returns a function that gives the handlers which the notifications so far may reach. Each maps to true if no other
- * handler may take its place.
+ * handler may take its place. A *time* is a position among the steps.
  */
 function followNotifications(
   handlers: readonly Step[],
   view: HostSteps,
   { pending, mayAllBeNotified, note }: FlushState,
 ): () => ReadonlyMap<Step, boolean> {
-  // `pick(name, time)` gives the handlers that a notification may reach. A *time* is a position among the steps, and a
-  // role lasts from its `time` to its `until`.
-  const pick = createPicker(handlers, {
-    nameOf: view.nameOfHandler,
-    // An included role is loaded if the task is inside it, or if the host takes the include whenever it runs the play.
-    isLoaded: (role, time) =>
-      !isIncluded(role) ||
-      (role.time < time && time < role.until) ||
-      // These are the undecided conditions on the way to the role. The one at depth 0 is that of the play itself.
-      findEntryDoubts(role, view.host)?.every(({ depth }) => depth === 0) === true,
-  });
+  const pick = createPickerForHost(handlers, view);
   const picked = new Map<Step, boolean>();
   /** Records in `picked` the handlers that a name reaches at a time, and returns them. */
   const notify = (name: string, time: number): readonly Step[] => {
@@ -199,14 +188,8 @@ function followNotifications(
     if (name === '' || showsHole(name)) picked.set(handler, true);
     else for (const wanted of [name, ...listTopics(handler)]) notify(wanted, Infinity);
   }
+  const roleBorders = listRoleBorders(handlers);
   const reachedByKey = new Map<string, readonly Step[]>();
-  // The times at which a role with handlers is loaded (`since`), starts or ends. Only then can a name begin to reach
-  // other handlers. Each border is the last time before the change, and -1 stands for a role that is loaded with the
-  // play, whose `since` is -Infinity. `loadOf` gives the use of the role that a handler comes from.
-  const roleBorders = handlers
-    .flatMap((handler) => loadOf(handler) ?? [])
-    .flatMap(({ since, role }) => [Math.max(since, -1), role.time, role.until - 1])
-    .sort((left, right) => left - right);
   // `pending` grows while handlers run, so each call goes on where the last one has ended.
   let followedCount = 0;
   return () => {
@@ -216,13 +199,41 @@ function followNotifications(
       // All tasks between the same two borders reach the same handlers by a name, so they share the answer.
       const key = `${countBefore(roleBorders, (border) => border < time)} ${name}`;
       const reached = memo(reachedByKey, key, () => notify(name, time));
-      const text = isSeen ? undefined : describeOtherUse(call.step, reached, view);
-      if (text !== undefined) note(call, text);
+      const remark = isSeen ? undefined : describeOtherUse(call.step, reached, view);
+      if (remark !== undefined) note(call, remark);
       notification.isSeen = true;
     }
     followedCount = pending.length;
     return picked;
   };
+}
+
+/** Returns a function that gives the handlers which a name may reach on the host, if it is notified at a given time. */
+function createPickerForHost(
+  handlers: readonly Step[],
+  view: HostSteps,
+): ReturnType<typeof createPicker> {
+  return createPicker(handlers, {
+    nameOf: view.nameOfHandler,
+    // An included role is loaded if the task is inside it, or if the host takes the include whenever it runs the play.
+    isLoaded: (role, time) =>
+      !isIncluded(role) ||
+      (role.time < time && time < role.until) ||
+      // These are the undecided conditions on the way to the role. The one at depth 0 is that of the play itself.
+      findEntryDoubts(role, view.host)?.every(({ depth }) => depth === 0) === true,
+  });
+}
+
+/**
+ * The sorted times after which a name may reach other handlers than before. A role that is included at time 4
+ * (`since`), starts at 5 and lasts `until` 9 gives 4, 5 and 8. One that is loaded with the play has -1 in place of 4.
+ */
+function listRoleBorders(handlers: readonly Step[]): readonly number[] {
+  // `loadOf` gives the use of the role that a handler comes from.
+  return handlers
+    .flatMap((handler) => loadOf(handler) ?? [])
+    .flatMap(({ since, role }) => [Math.max(since, -1), role.time, role.until - 1])
+    .sort((left, right) => left - right);
 }
 
 /**
@@ -245,7 +256,7 @@ function describeOtherUse(
   if (isOfSameUse || name === '' || isTemplated(name)) return undefined;
   const describe = (step: Step): string =>
     callsOf(step)
-      .map((entry) => (entry.kind === 'call' ? describeValues(entry) : ''))
+      .map((entry) => (isCall(entry) ? describeValues(entry) : ''))
       .join();
   // Makes up the same handler with the parameters of the notifier's use, to compare their calls. It keeps its first two
   // conditions, which are those of its play and of its flush.

@@ -111,14 +111,11 @@ export function listMissed(step: Step, host: string): readonly Unknown[] {
  * The gaps of a run, by the time of the step that needs them. When a role is loaded, the interpreter also notes its
  * broken files of tasks. Those are left out here, and become entries only where they run.
  */
-export function indexGaps({
-  gaps,
-  interpreter,
-}: PlayRun): ReadonlyMap<number, readonly GapWrite[]> {
+export function indexGaps({ gaps, project }: PlayRun): ReadonlyMap<number, readonly GapWrite[]> {
   const isNotedAtLoad = ({ step, gap }: GapWrite): boolean =>
     (step.kind === 'role' || step.kind === 'play') &&
     /^(?:invalid|encrypted)$/.test(gap.kind) &&
-    !liesIn(interpreter.project, gap.span.source.path, 'meta');
+    !liesIn(project, gap.span.source.path, 'meta');
   return groupedBy(
     gaps.filter((noted) => !isNotedAtLoad(noted) && !isOurs(noted.gap.name)),
     ({ time, step }) => time ?? step.time,
@@ -190,8 +187,8 @@ export function checkEntryPoint({ run, use, kind, node }: Step): readonly Gap[] 
 
 /** The files of variables that a play, a role or `include_vars` loads, and that were not read. */
 export function listVarsGaps(step: Step, host: string): readonly Gap[] {
-  const { state, interpreter } = step.run;
-  const { files } = interpreter.project;
+  const { state, project } = step.run;
+  const { files } = project;
   const gapsOf = (layers: readonly PlayLayer[]): readonly Gap[] =>
     layers.flatMap(({ gap }) => gap ?? []);
   if (step.kind === 'role') return gapsOf(listRoleLayers(step));
@@ -208,13 +205,12 @@ export function listVarsGaps(step: Step, host: string): readonly Gap[] {
   // The interpreter keeps two lists of records for `include_vars`: of the files that were found, and of those that were
   // not. This task may be in both. `findWriteOf` gives its record, whose `effects` are what it loads on the host.
   return [state.loaded.find(allNames), state.unread].flatMap((records) => {
-    const fileSets =
-      findWriteOf(step, records)
-        ?.effects(host)
-        .map(({ change }) => change) ?? [];
-    // A set with `giveUp` has the many candidates of a computed name, and is not parsed. Any other is a function that
-    // gives the maps of variables in its files.
-    return fileSets.flatMap((fileSet) => (fileSet.giveUp ? [] : gapsOf(fileSet(allNames))));
+    const effects = findWriteOf(step, records)?.effects(host) ?? [];
+    // A set of files with `giveUp` has the many candidates of a computed name, and is not parsed. Any other set is a
+    // function that gives the maps of variables in its files.
+    return effects.flatMap(({ change: fileSet }) =>
+      fileSet.giveUp ? [] : gapsOf(fileSet(allNames)),
+    );
   });
 }
 

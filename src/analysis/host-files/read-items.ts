@@ -48,19 +48,14 @@ export function readItems({ engine, scopes }: LoopReader, step: TaskStep, host: 
   if (loop === undefined) return { passes: [{ index: 0, locals: new Map() }], inputs: [] };
   // Keywords such as `remote_user` have set no variables yet when Ansible evaluates the loop.
   const scope = scopes.open({ step, host, ignoresKeywords: true });
-  /** Reading an item counts as reading what the loop has read. */
-  const withInputs = (raw: Raw, inputs: Inputs): Raw =>
-    deferred(() => {
-      engine.note(inputs);
-      // The engine resolves a placeholder that a placeholder returns.
-      return raw as Value;
-    });
-  // What an unknown item depends on, and why it is unknown. The callback `listItems` below replaces both if it finds
-  // more precise answers, and sets `failure`.
+  // `listPasses` asks `listItems` for the items. If that gives none, it makes one pass of `anyItem`, with a doubt.
+  // These three variables carry what `listItems` has learned by then: what the unknown item depends on, why it is
+  // unknown, and whether the loop fails.
   let listLoopInputs = once(() => scopes.traceValue(scope, 'the loop', loop.value));
   let unknownItem = unknownFor('run-time', 'only a run knows the items of the loop');
   let failure: FileFailure | undefined;
   const passes = listPasses<Raw>(step, variablesAt({ step, host }), loop, {
+    // `plugin` is the lookup behind `with_PLUGIN`, and undefined for `loop`.
     listItems(plugin) {
       const result = engine.listItems(
         scope,
@@ -68,7 +63,7 @@ export function readItems({ engine, scopes }: LoopReader, step: TaskStep, host: 
         // `convert` takes the path of the value, which here is just the name of the loop variable, such as `item`.
         engine.convert(loop.value, listLoopVariables(step.task).slice(0, 1), scope),
       );
-      // Only a failure has a `kind`. If no items are returned, `listPasses` makes one pass of `anyItem`, with a doubt.
+      // Only a failure has a `kind`.
       if ('kind' in result) {
         // What we do not support need not fail in Ansible.
         failure = result.kind === 'unsupported' ? undefined : result;
@@ -76,21 +71,16 @@ export function readItems({ engine, scopes }: LoopReader, step: TaskStep, host: 
       }
       if (result.unknown === undefined)
         return result.value.map(({ raw, mayBeList }) => ({
-          item: withInputs(raw, result.inputs),
+          item: withInputs(engine, raw, result.inputs),
           mayBeList,
         }));
       // Only a run knows the list.
       unknownItem = result.unknown;
-      listLoopInputs = () => [
-        result.inputs,
-        listHiddenInputs(plugin?.replace('community.general.', '') ?? 'list'),
-        // The plugin is an input too, so that a change of it is noticed. `with_items` and `loop` count as the same.
-        decisive('', plugin?.replace('items', 'list') ?? 'list'),
-      ];
+      listLoopInputs = () => [result.inputs, ...listPluginInputs(plugin)];
       return undefined;
     },
     maxItems: 2000,
-    anyItem: () => withInputs(unknownItem, listLoopInputs()),
+    anyItem: () => withInputs(engine, unknownItem, listLoopInputs()),
     scalar: (value) => value,
     list,
     map: dictOf,
@@ -111,6 +101,15 @@ export function readItems({ engine, scopes }: LoopReader, step: TaskStep, host: 
     failingCode,
     inputs: itemInputs ?? (uncertainPasses.length > 0 ? listLoopInputs() : []),
   };
+}
+
+/** Wraps an item, so that reading it counts as reading the `inputs` of its loop. */
+function withInputs(engine: Engine, item: Raw, inputs: Inputs): Raw {
+  return deferred(() => {
+    engine.note(inputs);
+    // The engine resolves a placeholder that a placeholder returns.
+    return item as Value;
+  });
 }
 
 /**
@@ -139,8 +138,13 @@ function traceItems(
 const readsOnlyTerms =
   /^(?:items|list|dict|nested|subelements|flattened|together|sequence|indexed_items)$/;
 
-/** What the lookup behind `with_PLUGIN` may read beside its terms. */
-function listHiddenInputs(plugin: string): Inputs {
-  if (readsOnlyTerms.test(plugin)) return [];
-  return [plugin === 'file' || plugin === 'fileglob' ? anyPlainFile : anything];
+/** The inputs that a lookup adds to an unknown loop: what it may read beside its terms, and its own name. */
+function listPluginInputs(plugin = 'list'): Inputs {
+  const shortName = plugin.replace('community.general.', '');
+  const otherReads = shortName === 'file' || shortName === 'fileglob' ? anyPlainFile : anything;
+  return [
+    readsOnlyTerms.test(shortName) ? [] : [otherReads],
+    // `with_items` and `loop` count as the same.
+    decisive('', plugin.replace('items', 'list')),
+  ];
 }

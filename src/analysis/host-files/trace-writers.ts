@@ -8,8 +8,7 @@
  *
  * The *trace* of `out` is a nested list of *inputs*: the module `command`, its argument, the value of `path`, and the
  * condition. In general, it has the written values and the tasks that may set the variable, in order, each with its
- * conditions. `decisive(label, text)` makes one input, of which only the text is compared. The input `anything` says
- * that the value may depend on more than is listed.
+ * conditions. The input `anything` says that the value may depend on more than is listed.
  *
  * The main functions are `traceVariable` and `traceTask`. A `Viewpoint` is a host at a *step*, which is a task at one
  * place in a play.
@@ -73,19 +72,6 @@ export interface Tracer {
   readonly decideAt: (viewpoint: Viewpoint, condition: Node) => boolean | Inputs;
 }
 
-/** Maps the first input in the trace of a task to that task. */
-const producers = new WeakMap<Input, Step>();
-
-/** The tasks whose registered results some inputs of a step have read. */
-export function listProducers(reader: Step, inputs: Inputs): readonly Step[] {
-  return (
-    listInputs(inputs)
-      .flatMap((input) => producers.get(input) ?? [])
-      // A trace may come from another playbook with the same plays, and then names the steps of that one.
-      .map((step) => findSameStep(reader.run.state.runs[step.run.index], step))
-  );
-}
-
 /**
  * The trace of a variable: its written values from the last one that certainly applies, the tasks that may set it, and
  * the loops around the task that bind it.
@@ -95,13 +81,7 @@ export function traceVariable(tracer: Tracer, viewpoint: Viewpoint, name: string
   // A *layer* is one map of variables. Those of plays and roles rank below or above those of the inventory.
   const { below, above } = listLayers(step, host, [name]).possible;
   const layers = [...below, ...askView(viewpoint, (view) => view.listLayers(name)), ...above];
-  // The last layer that certainly replaces the variable. The layers below it cannot affect the value. Such a layer sets
-  // something, and either always applies without merging, or is known to replace with an unknown value (`hidesLower`).
-  const winnerIndex = layers.findLastIndex(
-    ({ condition, hidesLower, vars, combines }) =>
-      vars.entries.length > 0 &&
-      (hidesLower === true || (condition === undefined && combines !== 'merge')),
-  );
+  const winnerIndex = layers.findLastIndex(certainlyReplaces);
   // The includes around the task whose loop variable has this name.
   const loops = listChain(step)
     .slice(0, -1)
@@ -114,20 +94,21 @@ export function traceVariable(tracer: Tracer, viewpoint: Viewpoint, name: string
     ...loops.map((loop) => tracer.traceTask({ step: loop, host })),
     // A task may set a variable whose name it computes.
     layers.length === 0 && mayBeComputed(step, name)
-      ? [anything, listComputingTasks(step).map((node) => decisive('', keyOfValue(node)))]
+      ? [anything, listComputingTasks(step).map((node) => textInput(keyOfValue(node)))]
       : [],
   ];
 }
 
-/** The keywords that can change what a task gives. */
-const resultChangingKeywords = [
-  'delegate_to',
-  'become',
-  'become_user',
-  'environment',
-  'run_once',
-  'args',
-];
+/**
+ * Whether the layers below this one cannot affect the value. Such a layer sets something, and either always applies
+ * without merging, or is known to replace the value with an unknown one (`hidesLower`).
+ */
+function certainlyReplaces({ condition, hidesLower, vars, combines }: PlayLayer): boolean {
+  return (
+    vars.entries.length > 0 &&
+    (hidesLower === true || (condition === undefined && combines !== 'merge'))
+  );
+}
 
 /**
  * The trace of a task: its module, arguments, loop, keywords and conditions. `fact` names the variable that is asked
@@ -141,19 +122,14 @@ export function traceTask(tracer: Tracer, viewpoint: Viewpoint, fact: string | u
   if (fact !== undefined && mapLoop?.keys.has(fact) === true)
     return traceKey(tracer, viewpoint, mapLoop, fact);
   const { node, action } = step.task;
-  const { module, entries, freeForm } = readCall(node);
-  const assignment = action === 'set_fact' ? findAssignment(viewpoint, entries, fact) : undefined;
-  // An empty key keeps the name of an argument out of the trace. `cmd` and `file` get one, since they mean the same as
-  // the free form.
-  const args = assignment
-    ? [{ ...assignment, key: '' }]
-    : entries.map((entry) => (/^(?:cmd|file)$/.test(entry.key) ? { ...entry, key: '' } : entry));
+  const call = readCall(node);
+  const assignedValue =
+    action === 'set_fact' ? findAssignedValue(viewpoint, call.entries, fact) : undefined;
   const loop = findLoop(step.task);
   // False for a task that only sets variables or groups, or includes others.
   const runsModule = isWork(step);
   const parts = [
-    { key: '', value: freeForm },
-    ...args.toSorted((left, right) => byCodePoint(left.key, right.key)),
+    ...listArguments(call, assignedValue),
     // `with_items` counts as `loop`.
     { key: loop?.key.replace('with_items', 'loop') ?? '', value: loop?.value },
     ...(runsModule ? resultChangingKeywords : []).map((key) => ({
@@ -161,26 +137,81 @@ export function traceTask(tracer: Tracer, viewpoint: Viewpoint, fact: string | u
       value: findKeyword(step, key),
     })),
   ];
-  const trace = (name: string, value: Node): Inputs =>
-    tracer.traceValue(tracer.open(viewpoint), name, value);
+  // Only the trace of an assigned value gets a label, which is the name of the fact.
   const tracePart = (key: string, value: Node): Inputs =>
     traceSearch(tracer, viewpoint, value) ??
-    trace(assignment?.key ?? '', runsModule ? withPlainSpelling(value, key) : value);
-  // The first input has the short name of the module. A number tells equal calls apart, whose results may differ.
-  const start = decisive('', `${module.replace(/^.*\./, '')} ${countEarlierRepeats(step)}`);
-  if (runsModule) producers.set(start, step);
+    traceWritten(
+      tracer,
+      viewpoint,
+      (assignedValue && fact) ?? '',
+      runsModule ? withPlainSpelling(value, key) : value,
+    );
+  // Such as `stat 0`. The number tells equal calls apart, whose results may differ.
+  const moduleInput = textInput(`${withoutCollection(call.module)} ${countEarlierRepeats(step)}`);
+  if (runsModule) producers.set(moduleInput, step);
   // With `register: {code: _task.result.rc}`, an expression gives the variable its value.
   const registeredExpression = textOf(
     listRegistered(node).find(({ name }) => name === fact)?.expression,
   );
   return [
-    start,
-    ...parts.map(({ key, value }) => (value ? [decisive('', key), tracePart(key, value)] : [])),
+    moduleInput,
+    ...parts.map(({ key, value }) => (value ? [textInput(key), tracePart(key, value)] : [])),
     registeredExpression === undefined
       ? []
-      : trace(fact ?? '', templateAt(node, `{{ ${registeredExpression} }}`)),
+      : traceWritten(
+          tracer,
+          viewpoint,
+          fact ?? '',
+          templateAt(node, `{{ ${registeredExpression} }}`),
+        ),
     ...traceConditions(tracer, viewpoint),
   ];
+}
+
+/** An argument of a task. An empty `key` keeps its name out of the trace. */
+interface Argument {
+  readonly key: string;
+  readonly value: Node | undefined;
+}
+
+/**
+ * The free form of a call, and then its arguments in the order of their names. `cmd` and `file` lose their names, since
+ * they mean the same as the free form. The `assignedValue` of a `set_fact` replaces all its arguments.
+ */
+function listArguments(
+  { entries, freeForm }: ReturnType<typeof readCall>,
+  assignedValue: Node | undefined,
+): readonly Argument[] {
+  const args = assignedValue
+    ? [{ key: '', value: assignedValue }]
+    : entries.map((entry) => (/^(?:cmd|file)$/.test(entry.key) ? { ...entry, key: '' } : entry));
+  return [
+    { key: '', value: freeForm },
+    ...args.toSorted((left, right) => byCodePoint(left.key, right.key)),
+  ];
+}
+
+/** The keywords that can change what a task gives. */
+const resultChangingKeywords = [
+  'delegate_to',
+  'become',
+  'become_user',
+  'environment',
+  'run_once',
+  'args',
+];
+
+/** Maps the input that names the module of a task to that task. */
+const producers = new WeakMap<Input, Step>();
+
+/** The tasks whose registered results some inputs of a step have read. */
+export function listProducers(reader: Step, inputs: Inputs): readonly Step[] {
+  return (
+    listInputs(inputs)
+      .flatMap((input) => producers.get(input) ?? [])
+      // A trace may come from another playbook with the same plays, and then names the steps of that one.
+      .map((step) => findSameStep(reader.run.state.runs[step.run.index], step))
+  );
 }
 
 /** If `lookup('first_found', …)` chooses the file of an include, it depends only on its terms and on the files that fit them. */
@@ -188,11 +219,12 @@ function traceSearch(tracer: Tracer, viewpoint: Viewpoint, written: Node): Input
   const { step } = viewpoint;
   if (step.task?.action.startsWith('include_') !== true) return undefined;
   const search = findSearch(step, variablesAt(viewpoint), textOf(written) ?? '');
-  if (search === undefined) return undefined;
-  return [
-    search.terms.map((term) => tracer.traceValue(tracer.open(viewpoint), '', term)),
-    search.paths.map((path) => decisive('', basename(path))),
-  ];
+  return (
+    search && [
+      search.terms.map((term) => traceWritten(tracer, viewpoint, '', term)),
+      search.paths.map((path) => textInput(basename(path))),
+    ]
+  );
 }
 
 /**
@@ -218,8 +250,8 @@ function traceKey(tracer: Tracer, viewpoint: Viewpoint, loop: MapLoop, fact: str
       const file = basename(map.source.path);
       const value = nodeAt(map, key);
       return [
-        decisive('', file),
-        value ? tracer.traceValue(tracer.open(viewpoint), `${key} in ${file}`, value) : [],
+        textInput(file),
+        value ? traceWritten(tracer, viewpoint, `${key} in ${file}`, value) : [],
       ];
     }),
     tracer.traceValue(ofItem, fact, loop.assignment.value),
@@ -227,16 +259,15 @@ function traceKey(tracer: Tracer, viewpoint: Viewpoint, loop: MapLoop, fact: str
   ];
 }
 
-/** The argument of `set_fact` that sets a name, which it may compute. */
-function findAssignment(
+/** The value that a `set_fact` gives to `fact`. The task may compute that name. */
+function findAssignedValue(
   viewpoint: Viewpoint,
   entries: readonly Entry[],
   fact: string | undefined,
-): Entry | undefined {
+): Node | undefined {
   const nameOf = (entry: Entry): string =>
     isTemplated(entry.key) ? resolveOne(variablesAt(viewpoint), entry.key, entry).text : entry.key;
-  const entry = entries.find((candidate) => nameOf(candidate) === fact);
-  return entry && { ...entry, key: fact ?? '' };
+  return entries.find((entry) => nameOf(entry) === fact)?.value;
 }
 
 /** How many tasks before it in its file register the same call, as `stat` does before and after a change. */
@@ -249,7 +280,7 @@ const indexRepeats = oncePerObject(({ steps }: PlayRun): ReadonlyMap<Step, numbe
   const byFile = groupedBy(steps, ({ task, parent }) => nodeAt(task?.node, 'register') && parent);
   const textOfCall = ({ task }: Step): string => {
     const call = task && findModule(task.node);
-    return call ? call.key.replace(/^.*\./, '') + keyOfValue(call.value) : '';
+    return call ? withoutCollection(call.key) + keyOfValue(call.value) : '';
   };
   const equalCalls = [...byFile.values()].flatMap((inFile) => [
     ...groupedBy(inFile, textOfCall).values(),
@@ -285,15 +316,15 @@ function traceConditions(tracer: Tracer, viewpoint: Viewpoint): Inputs {
   const doubts = askShared(viewpoint, traceConditions, (asked) =>
     findTaskDoubts(step as TaskStep, asked.host),
   );
-  if (doubts === undefined) return [decisive('', 'skipped')];
+  if (doubts === undefined) return [textInput('skipped')];
   return describeDoubts(viewpoint, doubts).flatMap(({ written, when, include }): Inputs => {
     // A doubt that is no `when`, such as whether a handler is notified, counts by its description. If the doubt is
     // which file an include chooses, that include counts too.
     if (when === undefined)
-      return [decisive('', written), include ? tracer.traceTask({ step: include, host }) : []];
+      return [textInput(written), include ? tracer.traceTask({ step: include, host }) : []];
     const verdictOrTrace = tracer.decideAt({ step: when.step, host }, when.node);
     if (verdictOrTrace === true) return [];
-    return verdictOrTrace === false ? [decisive('', 'skipped')] : verdictOrTrace;
+    return verdictOrTrace === false ? [textInput('skipped')] : verdictOrTrace;
   });
 }
 
@@ -328,37 +359,52 @@ function traceLayer(tracer: Tracer, viewpoint: Viewpoint, name: string, layer: P
   if (kind === 'set_fact' || kind === 'register' || isUnread === true) return [];
   const { files } = viewpoint.step.run.project;
   const written = nodeAt(vars, name);
-  const prompts =
-    kind === 'vars_prompt'
-      ? mapsOf(nodeAt(viewpoint.step.play.node, kind)).filter(({ start }) => start === vars.start)
-      : [];
-  // The keys of a prompt, such as `default` and `encrypt`, count. Its question does not.
-  const promptSettings = prompts.flatMap(({ entries }) =>
-    entries.flatMap(({ key, value }) => (key === 'prompt' ? [] : value)),
-  );
   const nodes = [
     written ?? [],
-    promptSettings,
+    kind === 'vars_prompt' ? listPromptSettings(viewpoint.step, vars) : [],
     // With `include_vars: {name: x}`, these whole files may be the value of `x`.
     nestedPaths.flatMap((path) => files.parseIf(path).root ?? []),
   ].flat();
-  // If a run chooses among files such as `Debian.yml`, or among groups, the name of the chosen one counts too.
-  const isChosen = condition !== undefined && /^(?:include_vars|vars_files|host)$/.test(kind);
+  const isChosenByRun = condition !== undefined && /^(?:include_vars|vars_files|host)$/.test(kind);
   return [
     // A layer without a written value, such as a prompt, still counts by the name that it sets.
-    written === undefined || written.kind === 'unknown' ? decisive('', name) : [],
+    written === undefined || written.kind === 'unknown' ? textInput(name) : [],
     ...nodes.map((node) => {
+      if (!isChosenByRun) return traceWritten(tracer, viewpoint, name, node);
+      // A run chooses among files such as `Debian.yml`, or among groups, so the name of the chosen one counts too. A
+      // layer of the kind `host` comes from the inventory, and its `name` is the group that the host may join.
       const file = basename(node.source.path);
-      const label = isChosen ? `${name} in ${file}` : name;
-      const traced = tracer.traceValue(tracer.open(viewpoint), label, node);
-      if (!isChosen) return traced;
-      // A layer of the kind `host` comes from the inventory, and its `name` is the group that the host may join.
       const chosenName = (kind === 'host' ? layer.name : undefined) ?? file.replace(/\.ya?ml$/, '');
-      // In a list of inputs that has a `formula`, only the formula is compared. So `labelled` differs between two
-      // revisions exactly if `traced` does. Its first two items only let a review name what has changed, as in
-      // `port in Debian.yml`.
-      const labelled = [decisive(label, keyOfValue(node)), traced, formula('', [traced])];
-      return [decisive('', chosenName), labelled];
+      return [textInput(chosenName), traceWithLabel(tracer, viewpoint, `${name} in ${file}`, node)];
     }),
   ];
+}
+
+/** The settings of the prompt that starts at `prompt`, such as `default` and `encrypt`, but not its question. */
+function listPromptSettings({ play }: Step, prompt: Node): readonly Node[] {
+  return mapsOf(nodeAt(play.node, 'vars_prompt'))
+    .filter(({ start }) => start === prompt.start)
+    .flatMap(({ entries }) => entries.flatMap(({ key, value }) => (key === 'prompt' ? [] : value)));
+}
+
+/** The trace of a written value, with the variables that the host has at the step. */
+function traceWritten(tracer: Tracer, viewpoint: Viewpoint, label: string, node: Node): Inputs {
+  return tracer.traceValue(tracer.open(viewpoint), label, node);
+}
+
+/** Compares like `traceWritten`, and also lets a review name the changed value, as in `port in Debian.yml`. */
+function traceWithLabel(tracer: Tracer, viewpoint: Viewpoint, label: string, node: Node): Inputs {
+  const trace = traceWritten(tracer, viewpoint, label, node);
+  // In a list of inputs that has a `formula`, only the formula is compared. The first two items are for the review.
+  return [decisive(label, keyOfValue(node)), trace, formula('', [trace])];
+}
+
+/** An input without a label, which changes if its text does. */
+function textInput(text: string): Input {
+  return decisive('', text);
+}
+
+/** Gives `stat` for `ansible.builtin.stat`. */
+function withoutCollection(module: string): string {
+  return module.replace(/^.*\./, '');
 }

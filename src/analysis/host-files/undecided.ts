@@ -57,31 +57,6 @@ const maxDepth = 12;
 export type SharedTraces = (viewpoint: Viewpoint, fact: string | undefined) => Inputs | undefined;
 
 /**
- * Caches the conditions of includes with a loop, by host and condition. Every task in the included file has these
- * conditions, so they would otherwise be decided again for each.
- */
-const decidedLoops = oncePerObject((_engine: Engine) =>
-  oncePerObject((_step: Step) => new Map<string, boolean | Inputs>()),
-);
-
-/** Caches a trace by its key. While it is computed, a stand-in answers for it, which ends any cycle. */
-function traceOnce<T>(traces: Map<string, T | Inputs>, key: string, trace: () => T): T | Inputs {
-  const earlier = traces.get(key);
-  if (earlier !== undefined) return earlier;
-  // A task in a loop may read what it has set itself.
-  traces.set(key, [decisive('', 'its earlier result')]);
-  try {
-    const inputs = trace();
-    traces.set(key, inputs);
-    return inputs;
-  } catch (error) {
-    // The interpreter of plays may break off a computation, and start it again.
-    traces.delete(key);
-    throw error;
-  }
-}
-
-/**
  * `engine` evaluates Jinja. Its `isCompared` is true if two revisions are compared, and only then are whole traces
  * needed. `open` gives the variables of a task on a host.
  */
@@ -90,7 +65,7 @@ export function createTracer(
   open: Tracer['open'],
   findShared: SharedTraces,
 ): Tracer {
-  const traced = new Map<Step, Map<string, Inputs>>();
+  const tracesOfTasks = new Map<Step, Map<string, Inputs>>();
   // How many traces are being computed inside each other. `atDepth` sets the count for the duration of one action.
   let depth = 0;
   const atDepth = <T>(inner: number, action: () => T): T => {
@@ -107,12 +82,12 @@ export function createTracer(
     traceValue: (scope, name, node) =>
       depth >= maxDepth
         ? [decisive(name, keyOfValue(node)), anything]
-        : atDepth(depth + 1, () => traceValue(engine, scope, name, node)),
+        : atDepth(depth + 1, () => traceWritten(engine, scope, name, node)),
     traceName: (scope, name) =>
       tracer.traceValue(scope, name, templateAt(nowhere, `{{ ${name} }}`)),
     // A condition that cannot be evaluated is traced like a value, and may depend on anything.
     decide: (scope, condition) =>
-      decide(engine, scope, condition) ?? [[tracer.traceValue(scope, '', condition), anything]],
+      decideWhen(engine, scope, condition) ?? [[tracer.traceValue(scope, '', condition), anything]],
     decideAt(viewpoint, condition) {
       const { step } = viewpoint;
       const decideHere = (): boolean | Inputs => tracer.decide(open(viewpoint), condition);
@@ -129,7 +104,7 @@ export function createTracer(
     traceTask: (viewpoint, fact) =>
       findShared(viewpoint, fact) ??
       traceOnce(
-        memo(traced, viewpoint.step, () => new Map<string, Inputs>()),
+        memo(tracesOfTasks, viewpoint.step, () => new Map<string, Inputs>()),
         `${viewpoint.host}\n${fact ?? ''}`,
         () => (depth >= maxDepth ? [anything] : traceTask(tracer, viewpoint, fact)),
       ),
@@ -154,8 +129,33 @@ export function createTracer(
   return tracer;
 }
 
+/**
+ * Caches the conditions of includes with a loop, by host and condition. Every task in the included file has these
+ * conditions, so they would otherwise be decided again for each.
+ */
+const decidedLoops = oncePerObject((_engine: Engine) =>
+  oncePerObject((_step: Step) => new Map<string, boolean | Inputs>()),
+);
+
+/** Caches a trace by its key. While it is computed, a stand-in answers for it, which ends any cycle. */
+function traceOnce<T>(traces: Map<string, T | Inputs>, key: string, trace: () => T): T | Inputs {
+  const earlier = traces.get(key);
+  if (earlier !== undefined) return earlier;
+  // A task in a loop may read what it has set itself.
+  traces.set(key, [decisive('', 'its earlier result')]);
+  try {
+    const inputs = trace();
+    traces.set(key, inputs);
+    return inputs;
+  } catch (error) {
+    // The interpreter of plays may break off a computation, and start it again.
+    traces.delete(key);
+    throw error;
+  }
+}
+
 /** The trace of a written value: its text, and all that its templates read. */
-function traceValue(engine: Engine, scope: TemplateScope, name: string, node: Node): Inputs {
+function traceWritten(engine: Engine, scope: TemplateScope, name: string, node: Node): Inputs {
   engine.effort.traces++;
   if (isSensitive(node) || !containsTemplate(node)) return [decisive(name, keyOfValue(node))];
   if (node.kind !== 'string') {
@@ -163,7 +163,7 @@ function traceValue(engine: Engine, scope: TemplateScope, name: string, node: No
       node.kind === 'map' ? node.entries.map(({ key, keyType }) => [key, keyType]) : 'list';
     return [
       decisive(name, JSON.stringify(keys)),
-      ...listParts(node).map((part) => traceValue(engine, scope, name, part)),
+      ...listParts(node).map((part) => traceWritten(engine, scope, name, part)),
     ];
   }
   // Within `leniently`, a variable that nothing sets is a hole, and no error.
@@ -189,35 +189,18 @@ function traceValue(engine: Engine, scope: TemplateScope, name: string, node: No
  * 2. It asks for `not enabled`, which is false, and for `not result.changed`, which gives a trace. It has no answer.
  * 3. The last step goes through these two `negations` again, drops the false one, and returns the trace of the other.
  */
-function decide(
+function decideWhen(
   engine: Engine,
   scope: TemplateScope,
   condition: Node,
 ): boolean | Inputs | undefined {
-  /** Gives the boolean result of an expression, or its trace if that is not certain, or undefined if it fails. */
-  const evaluate = (expression: Expression): boolean | Inputs | undefined => {
-    const { result, notes } = engine.observe(() =>
-      engine.leniently(() => engine.capture(scope, expression)),
-    );
-    if ('kind' in result) return undefined;
-    if (result.unknown) return result.inputs;
-    const { value, inputs } = result;
-    // A note says why a real run may get another result, such as another order of the hosts in a group.
-    const mayDiffer = [...notes.values()].some((note) => mayChangeOutcome(note, expression.node));
-    if (typeof value === 'boolean' && !mayDiffer) return value;
-    return [
-      inputs,
-      decisive('', expression.text),
-      typeof value === 'boolean' ? decisive('', String(value)) : anything,
-    ];
-  };
   /** The trace of the whole condition, which is tested first. */
   let wholeTrace: Inputs | undefined;
   // `decideCondition` asks for negations, since these are always booleans. This maps `x` to the answer for `not x`.
-  const negations = new Map<Expression['node'], ReturnType<typeof evaluate>>();
+  const negations = new Map<Expression['node'], ReturnType<typeof evaluateOrTrace>>();
   const holds = decideCondition(condition, (expression) => {
     const { node } = expression;
-    const result = evaluate(expression);
+    const result = evaluateOrTrace(engine, scope, expression);
     if (node.type === 'unary') negations.set(node.operand, result);
     if (typeof result !== 'object') return result;
     // The result is a trace, so only a run decides this part.
@@ -231,12 +214,37 @@ function decide(
   // Only a run decides the condition. Each operand of `and` gets its own trace, so that their order does not count.
   const traceOfWhole = wholeTrace;
   return listOperands(parsed.node, 'and').flatMap((operand) => {
-    const result = memo(negations, operand, () => evaluate(negationOf(parsed, operand)));
+    const negation = memo(negations, operand, () =>
+      evaluateOrTrace(engine, scope, negationOf(parsed, operand)),
+    );
     // If its negation is false, the operand holds.
-    if (result === false) return [];
+    if (negation === false) return [];
     // An operand without a trace of its own counts as the whole condition.
-    return [typeof result === 'object' ? result : [traceOfWhole, decisive('', parsed.text)]];
+    return [typeof negation === 'object' ? negation : [traceOfWhole, decisive('', parsed.text)]];
   });
+}
+
+/** Gives the boolean result of an expression, or its trace if that is not certain, or undefined if it fails. */
+function evaluateOrTrace(
+  engine: Engine,
+  scope: TemplateScope,
+  expression: Expression,
+): boolean | Inputs | undefined {
+  const { result, notes } = engine.observe(() =>
+    engine.leniently(() => engine.capture(scope, expression)),
+  );
+  // Only a failure has a `kind`.
+  if ('kind' in result) return undefined;
+  if (result.unknown) return result.inputs;
+  const { value, inputs } = result;
+  // A note says why a real run may get another result, such as another order of the hosts in a group.
+  const mayDiffer = [...notes.values()].some((note) => mayChangeOutcome(note, expression.node));
+  if (typeof value === 'boolean' && !mayDiffer) return value;
+  return [
+    inputs,
+    decisive('', expression.text),
+    typeof value === 'boolean' ? decisive('', String(value)) : anything,
+  ];
 }
 
 /**

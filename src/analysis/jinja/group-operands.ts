@@ -35,25 +35,15 @@ interface GroupOperand {
 /** A quick test: a text that does not match reads no groups. */
 export const mayReadGroups = /\bgroup(?:s|_names)\b|inventory_(?:hostnames|tags)/;
 
+/** Maps each node of a template's expressions to the node around it. */
+type Parents = ReadonlyMap<JinjaNode, JinjaNode | undefined>;
+
 /** Lists the reads of groups in a template. Each node of its expressions is tried as the reader. */
 export const listGroupOperands = oncePerObject(
   (statements: readonly JinjaStatement[]): readonly GroupOperand[] => {
     const parents = new Map<JinjaNode, JinjaNode | undefined>();
     walkExpressions(statements, (node, parent) => parents.set(node, parent));
-    /**
-     * Goes outwards from a list, past whatever keeps its members. For `groups` in `X in groups | list`, `inner` is
-     * `groups | list`, and `outer` is the comparison.
-     */
-    const climb = (node: JinjaNode): readonly [inner: JinjaNode, outer: JinjaNode | undefined] => {
-      const parent = parents.get(node);
-      return parent && keepsMembers(parent, node) ? climb(parent) : [node, parent];
-    };
     return [...parents.keys()].flatMap((reader): readonly GroupOperand[] => {
-      const withOperand = (operand: JinjaNode): GroupOperand => ({
-        reader,
-        operand,
-        patterns: listBranches(operand).map(patternOfNode),
-      });
       const args = reader.type === 'call' || reader.type === 'filter' ? reader.args.positional : [];
       // `query('inventory_hostnames', X)`
       if (findLookup(reader) === 'inventory_hostnames')
@@ -63,29 +53,51 @@ export const listGroupOperands = oncePerObject(
           patterns: splitHostPattern(describeHostPattern(operand)),
         }));
       // `selectattr('group_names', 'contains', X)`
-      if (selectsByGroup(args)) return args.slice(2).map(withOperand);
-      // If the reader is a variable such as `groups`, the expression around it says which groups are read.
+      if (selectsByGroup(args)) return withPatterns(reader, args.slice(2));
       const variable = findGroupVariable(reader, statements);
-      if (variable === undefined) return [];
-      const [inner, outer] = climb(reader);
-      // In `groups.web`, the name is no node of its own, so a string is made for it.
-      if (
-        variable === 'groups' &&
-        outer?.type === 'attribute' &&
-        !/^(?:items|values)$/.test(outer.name)
-      )
-        return [withOperand({ ...outer, type: 'constant', value: outer.name })];
-      // `groups[X]`, `X in group_names` and the like.
-      const compared = outer && listCompared(outer, inner, variable);
-      if (compared) return compared.map(withOperand);
-      // `groups | select('match', '^web')`
-      const selected = outer && readSelection(outer);
-      // Any other use of `groups` may read every group. Any other use of `group_names` sees only the groups of its host,
-      // and does not count.
-      return selected || variable === 'groups' ? [{ reader, patterns: selected ?? [anyName] }] : [];
+      return variable === undefined ? [] : listOperandsAround(reader, variable, parents);
     });
   },
 );
+
+/** If the reader is a variable such as `groups`, the expression around it says which groups are read. */
+function listOperandsAround(
+  reader: JinjaNode,
+  variable: string,
+  parents: Parents,
+): readonly GroupOperand[] {
+  // Go outwards past whatever keeps the members. In `X in groups | list`, `list` becomes `groups | list`, and `outer`
+  // the comparison.
+  let list = reader;
+  let outer = parents.get(list);
+  while (outer && keepsMembers(outer, list)) {
+    list = outer;
+    outer = parents.get(list);
+  }
+  // In `groups.web`, the name is no node of its own, so a string is made for it. `groups.items()` names no group.
+  if (
+    variable === 'groups' &&
+    outer?.type === 'attribute' &&
+    !/^(?:items|values)$/.test(outer.name)
+  )
+    return withPatterns(reader, [{ ...outer, type: 'constant', value: outer.name }]);
+  // `groups[X]`, `X in group_names` and the like.
+  const compared = outer && listCompared(outer, list, variable);
+  if (compared) return withPatterns(reader, compared);
+  // `groups | select('match', '^web')`
+  const selected = outer && readSelection(outer);
+  // Any other use of `groups` may read every group. Any other use of `group_names` sees only the groups of its host,
+  // and does not count.
+  return selected || variable === 'groups' ? [{ reader, patterns: selected ?? [anyName] }] : [];
+}
+
+function withPatterns(reader: JinjaNode, operands: readonly JinjaNode[]): readonly GroupOperand[] {
+  return operands.map((operand) => ({
+    reader,
+    operand,
+    patterns: listBranches(operand).map(patternOfNode),
+  }));
+}
 
 /** Whether these are the arguments of `selectattr('group_names', 'contains', X)`, or the same with `superset`. */
 function selectsByGroup(args: readonly JinjaNode[]): boolean {
@@ -93,7 +105,7 @@ function selectsByGroup(args: readonly JinjaNode[]): boolean {
 }
 
 /**
- * Returns `groups`, `group_names` or `inventory_tags` if the node is that variable, and `item` if it is the variable of
+ * Returns `groups`, `group_names` or `inventory_tags` if the node is that variable, and `loop` if it is the variable of
  * a loop over one of them.
  */
 function findGroupVariable(
@@ -105,7 +117,7 @@ function findGroupVariable(
   if (only === undefined || second !== undefined) return undefined;
   if (/^(?:groups|group_names|inventory_tags)$/.test(only.word ?? '')) return only.word;
   return node.type === 'name' && listLoopsOverGroups(statements).has(node.name)
-    ? 'item'
+    ? 'loop'
     : undefined;
 }
 
@@ -148,7 +160,7 @@ function listCompared(
   const operands = partsOf(outer).filter((part) => part !== list);
   if (outer.type === 'compare') return operands;
   // The variable of a loop is a single name, so only a comparison such as `name == 'web'` names a group.
-  if (variable === 'item') return [];
+  if (variable === 'loop') return [];
   // `groups[X]` or `groups.get(X)`. An index into `group_names` names no group.
   const isKey =
     (outer.type === 'item' && outer.object === list) ||

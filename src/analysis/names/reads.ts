@@ -155,7 +155,8 @@ const readYamlInventory = oncePerObject((root: Node) =>
 );
 
 /**
- * The reads in an INI inventory. Each line is parsed alone, so that one with foreign braces does not hide the others.
+ * The reads in an INI inventory, from the lines that have `{{` or `{%` and are no comments. Each line is parsed alone,
+ * so that one with foreign braces does not hide the others.
  */
 const readLines = oncePerObject((source: Source) =>
   [...source.text.matchAll(/^(?![ \t]*[#;]).*\{[{%].*/gm)].flatMap(({ 0: value, index: start }) =>

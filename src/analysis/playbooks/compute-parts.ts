@@ -43,7 +43,7 @@ export interface Job {
 /** A job, with what has been learned while its parts are computed. */
 interface Progress extends Job {
   /** The cause of the first unknown part. */
-  unknown: UnknownValue | undefined;
+  unknown?: UnknownValue | undefined;
   /** The parts of an earlier result that were taken over as they are. */
   readonly reused: Set<Node>;
 }
@@ -60,7 +60,7 @@ const maxDepth = 4;
  */
 export function computeParts(job: Job): Value {
   const { evaluator, scope, written } = job;
-  const progress: Progress = { ...job, unknown: undefined, reused: new Set() };
+  const progress: Progress = { ...job, reused: new Set() };
   const raw = evaluator.parts.convert(written, [''], scope);
   const node = computeContainer(progress, raw, undefined, 0);
   return node ? conclude(progress, node) : unknownValue('unsupported', written);
@@ -93,7 +93,7 @@ export function computeItems(job: Job, plugin: string | undefined): Value {
   const origin = originOf(job, listing, undefined);
   // A note that the order of the items is uncertain belongs to the list, but not to any single item.
   const originOfItems = { ...origin, notes: origin.notes.filter((note) => !isOrderNote(note)) };
-  const progress: Progress = { ...job, unknown: undefined, reused: new Set() };
+  const progress: Progress = { ...job, reused: new Set() };
   const nodes = items.flatMap(({ raw }) => {
     const node = computePart(progress, raw, originOfItems, 1);
     // `templateOf` is the text as it is written, and empty for an item that is no template.

@@ -136,7 +136,7 @@ export function foldGapWarnings(all: readonly Diagnostic[]): readonly Diagnostic
   const gaps = distinctGaps(gapWarnings.flatMap((warning) => gapsOfWarnings.get(warning) ?? []));
   if (gaps.length < 2) return all;
   const message = `plays may see other values from ${summarizeUnread(gaps)}`;
-  const folded = diagnostic('ansible/unread-play-file', nowhere, message, { help: namesHelp });
+  const folded = toWarning(message, namesHelp);
   return [folded, ...all.filter((warning) => !gapWarnings.includes(warning))];
 }
 
@@ -155,10 +155,14 @@ export function warnOfGaps(gaps: Iterable<Gap>): readonly Diagnostic[] {
   const advice = needsPassword ? passwordHelp : unlockHelp;
   return describeGaps(all).map(({ kind, text }) => {
     const help = kind === 'encrypted' ? advice : undefined;
-    const warning = diagnostic('ansible/unread-play-file', nowhere, `${gapLead} ${text}`, { help });
+    const warning = toWarning(`${gapLead} ${text}`, help);
     gapsOfWarnings.set(warning, all);
     return warning;
   });
+}
+
+function toWarning(message: string, help: string | undefined): Diagnostic {
+  return diagnostic('ansible/unread-play-file', nowhere, message, { help });
 }
 
 export type GapJson = Pick<Gap, 'kind' | 'name' | 'message'>;

@@ -209,7 +209,7 @@ function readRoleLinks(project: Project, folder: PlaybookFolder, { role, args }:
   const { dependencies, collections, gap } = readMeta(files, role);
   const place = { project, folder, role, file: [role.path, 'tasks', 'main.yml'].join(sep) };
   const entries = [
-    ...(gap === undefined ? [] : [gap]),
+    ...(gap ? [gap] : []),
     ...listUnopened(project, role),
     ...readRoleEntries(files, dependencies, { folder, collections, parent: role }),
   ];
@@ -281,9 +281,11 @@ interface Starts {
  * Follows includes and imports of tasks, and collects the roles and files that they lead to. `place` says where files
  * are looked for, and `search` where roles are. The keyword `collections` changes that search on the way down.
  *
- * `callsOfTasks` reads a list of tasks and `callsOfFile` a file of tasks, and each calls the other. They return the
- * roles that are imported or included, and fill `gaps` and `taskFiles` on the way. A file that is included twice gives
- * the same cached calls twice, and `keepLast` keeps each of these calls only at its last place.
+ *     - include_tasks: setup.yml      # setup.yml has `import_role: {name: db}`
+ *
+ * Here `followTask` leads to `followFile`, which calls `followTask` for the tasks of setup.yml. That returns a call of
+ * `db`, which is not static since its file is included. `gaps` and `taskFiles` are filled on the way. A file that is
+ * included twice gives the same cached calls twice, and `keepLast` keeps each of these calls only at its last place.
  */
 function followLinks(place: SearchStart, search: RoleSearch, starts: Starts): Links {
   const { entries = [], tasks = [], startFiles = [], onlyImports } = starts;
@@ -296,45 +298,41 @@ function followLinks(place: SearchStart, search: RoleSearch, starts: Starts): Li
   const firstPaths = new Map<string, string>();
   // The files that are being read, outermost first, each with whether it is imported.
   const enclosing = new Map<string, boolean>();
+  const addGap = (gap: Gap | undefined): unknown => gap && gaps.add(gap);
   // Moves the gaps among the items into `gaps`, and returns the rest.
   const withoutGaps = (items: readonly (RoleUse | Gap)[]): readonly RoleUse[] => {
-    for (const item of items) if (isGap(item)) gaps.add(item);
+    items.filter(isGap).forEach(addGap);
     return items.filter((item) => 'role' in item);
   };
-  const callsOfTasks = (list: readonly Task[], file: string, outer = search): readonly RoleCall[] =>
-    keepLast(
-      list.flatMap((task) => {
-        const isStatic = task.action.startsWith('import_');
-        if (onlyImports ? !isStatic : !isInclude(task)) return [];
-        // The task names a role, and not a file of tasks.
-        if (!includesTasks(task))
-          return withoutGaps(readRoleTask(files, task, outer)).map((use) => ({ use, isStatic }));
-        // Ansible evaluates the name of an import when it loads the play, which `search.resolve` imitates.
-        const resolve = isStatic ? search.resolve : undefined;
-        const { paths, isGuess, gap } = locateTasks({ ...place, file }, task, resolve);
-        if (gap !== undefined) gaps.add(gap);
-        return paths.flatMap((path) =>
-          callsOfFile(path, isStatic && !isGuess, searchBelow(outer, task)),
-        );
-      }),
-    );
-  const callsOfFile = (written: string, isStatic: boolean, inner = search): readonly RoleCall[] => {
+  // In both functions, `here` is `search` with the `collections` that hold at the task or in the file.
+  const followTask = (task: Task, file: string, here: RoleSearch): readonly RoleCall[] => {
+    const isStatic = task.action.startsWith('import_');
+    if (onlyImports ? !isStatic : !isInclude(task)) return [];
+    // The task names a role, and not a file of tasks.
+    if (!includesTasks(task))
+      return withoutGaps(readRoleTask(files, task, here)).map((use) => ({ use, isStatic }));
+    // Ansible evaluates the name of an import when it loads the play, which `search.resolve` imitates.
+    const resolve = isStatic ? search.resolve : undefined;
+    const { paths, isGuess, gap } = locateTasks({ ...place, file }, task, resolve);
+    addGap(gap);
+    return paths.flatMap((path) => followFile(path, isStatic && !isGuess, searchBelow(here, task)));
+  };
+  const followFile = (written: string, isStatic: boolean, here = search): readonly RoleCall[] => {
     // Links to folders can give one file endlessly many paths, so the path under which it was first met is used.
-    const key = join(files.realPath(dirname(written)), basename(written));
-    const path = memo(firstPaths, key, () => written);
-    const gap = checkNesting(project, enclosing, path, isStatic);
-    if (gap !== undefined) gaps.add(gap);
+    const realPath = join(files.realPath(dirname(written)), basename(written));
+    const path = memo(firstPaths, realPath, () => written);
+    const nestingGap = checkNesting(project, enclosing, path, isStatic);
+    addGap(nestingGap);
     // A file may include itself, which is no mistake but adds nothing.
-    if (gap !== undefined || enclosing.has(path)) return [];
+    if (nestingGap !== undefined || enclosing.has(path)) return [];
     taskFiles.add(path);
-    const calls = memo(callsByFile, [path, ...inner.collections].join('\n'), () => {
-      const parsed = files.parseIf(path, includesSomething);
-      if (parsed.gap !== undefined) gaps.add(parsed.gap);
+    const calls = memo(callsByFile, [path, ...here.collections].join('\n'), () => {
+      const { root, gap } = files.parseIf(path, includesSomething);
+      addGap(gap);
       enclosing.set(path, isStatic);
-      const nested =
-        parsed.root === undefined ? [] : callsOfTasks(readTasks(parsed.root), path, inner);
+      const nested = root ? readTasks(root).flatMap((task) => followTask(task, path, here)) : [];
       enclosing.delete(path);
-      return nested;
+      return keepLast(nested);
     });
     // If Ansible loads this file only during the run, the imports in it are not static either.
     return isStatic ? calls : calls.map((call) => (call.isStatic ? dynamicCall(call.use) : call));
@@ -342,8 +340,8 @@ function followLinks(place: SearchStart, search: RoleSearch, starts: Starts): Li
   return {
     entries: withoutGaps(entries),
     calls: keepLast([
-      ...callsOfTasks(tasks, place.file),
-      ...startFiles.flatMap(({ path, isStatic }) => callsOfFile(path, isStatic)),
+      ...tasks.flatMap((task) => followTask(task, place.file, search)),
+      ...startFiles.flatMap(({ path, isStatic }) => followFile(path, isStatic)),
     ]),
     taskFiles: [...taskFiles].filter(
       (path) => role === undefined || !path.startsWith(role.path + sep),

@@ -117,6 +117,7 @@ export interface Sources extends Finder {
 }
 
 export const notReadable = 'it is missing, outside the project or ignored by Git';
+const unsupportedPattern = 'this pattern is not supported';
 
 /** `note` is called with the inputs of each file on which a result depends. */
 export function openSources(
@@ -126,22 +127,14 @@ export function openSources(
 ): Sources {
   const { system } = access.files;
   const used = new Set<string>();
+  // The folders of the template that is being rendered, which `enter` sets.
   let templateFolders: readonly string[] = [];
-  const mayRead = (path: string): boolean => isReadable(access, path, search.home);
+  const mayRead = (path: string): boolean => isReadable(access, search, path);
   const read = (path: string): FileContent => {
     const content = memo(cachedContents(access), path, () => readContent(access, path));
     // Only a file that could not be read at all has no inputs.
     if (content.inputs.length > 0) used.add(system.realPath(path));
     return content;
-  };
-  const findFile = (candidates: readonly (string | undefined)[]): string | undefined =>
-    candidates.find((path) => path !== undefined && system.kindOf(path) === 'file');
-  // An `{% include %}` cannot leave its folders: `..` is refused, and a leading `/` is ignored.
-  const locateInclude = (written: string): string | undefined => {
-    if (written.split('/').includes('..')) return undefined;
-    const name = written.replace(/^\/+/, '');
-    const besideTemplate = templateFolders.map((folder) => join(folder, name));
-    return findFile([search.locate('templates', name), ...besideTemplate]);
   };
   return {
     used,
@@ -154,8 +147,8 @@ export function openSources(
     load(use, name) {
       const isInclude = use === 'include';
       const path = isInclude
-        ? locateInclude(name)
-        : findFile([search.locate(use === 'file' ? 'files' : 'templates', name)]);
+        ? findFile(access, listIncludePaths(search, templateFolders, name))
+        : findFile(access, [search.locate(use === 'file' ? 'files' : 'templates', name)]);
       // An `{% include %}` reports a missing file itself.
       if (path === undefined && isInclude) return undefined;
       if (path === undefined || !mayRead(path)) {
@@ -181,6 +174,21 @@ export function openSources(
   };
 }
 
+/** The paths that an `{% include %}` tries. It cannot leave its folders: `..` is refused, and a leading `/` ignored. */
+function listIncludePaths(
+  search: SourceSearch,
+  templateFolders: readonly string[],
+  written: string,
+): readonly (string | undefined)[] {
+  if (written.split('/').includes('..')) return [];
+  const name = written.replace(/^\/+/, '');
+  return [search.locate('templates', name), ...templateFolders.map((folder) => join(folder, name))];
+}
+
+function findFile({ files }: Access, paths: readonly (string | undefined)[]): string | undefined {
+  return paths.find((path) => path !== undefined && files.system.kindOf(path) === 'file');
+}
+
 /** Ends the evaluation of the template with an unknown result. */
 function stopAsUnsupported(reason: string): never {
   return stopAt(unknownFor('unsupported', reason));
@@ -188,9 +196,9 @@ function stopAsUnsupported(reason: string): never {
 
 /** The files for `fileglob`. Only stars in the last part of the pattern are supported. */
 function listGlob(access: Access, search: SourceSearch, pattern: string): readonly string[] {
-  const mayRead = (path: string): boolean => isReadable(access, path, search.home);
+  const mayRead = (path: string): boolean => isReadable(access, search, path);
   if (/[?[]/.test(pattern) || dirname(pattern).includes('*'))
-    return stopAsUnsupported('this pattern is not supported');
+    return stopAsUnsupported(unsupportedPattern);
   // A folder that is not found gives no files, unless it is absolute, and so may exist on the controller.
   const folder = search.locate('files', dirname(pattern));
   const isOutOfReach = folder === undefined ? /^[/~]/.test(pattern) : !mayRead(folder);
@@ -210,9 +218,7 @@ function listGlob(access: Access, search: SourceSearch, pattern: string): readon
 /** The files and folders that may be read, also hidden ones. Links to folders are not followed. */
 function listBelow(access: Access, search: SourceSearch, folder: string): readonly string[] {
   const { system } = access.files;
-  const paths = listInFolder(system, folder).filter((path) =>
-    isReadable(access, path, search.home),
-  );
+  const paths = listInFolder(system, folder).filter((path) => isReadable(access, search, path));
   const isFolder = (path: string): boolean =>
     system.kindOf(path) === 'folder' && !isLink(access, path);
   const folders = paths.filter(isFolder);
@@ -227,7 +233,7 @@ function isLink({ files: { system } }: Access, path: string): boolean {
 /** The items of `filetree`. Git keeps neither owners nor times, so these are not known. */
 function listTree(access: Access, search: SourceSearch, term: string): readonly Raw[] {
   const root = search.locate('files', term);
-  if (root === undefined || !isReadable(access, root, search.home))
+  if (root === undefined || !isReadable(access, search, root))
     return stopAsUnsupported(notReadable);
   const ofDisk = unknownFor('run-time', 'it depends on the disk of the controller');
   return listBelow(access, search, root).map((path) => {
@@ -258,19 +264,20 @@ function listHosts(
     splitPattern({ value: pattern, span: nowhere }),
   );
   return diagnostics.some(({ severity }) => severity === 'error') || pattern === ''
-    ? stopAsUnsupported('this pattern is not supported')
+    ? stopAsUnsupported(unsupportedPattern)
     : value;
 }
 
 const cachedContents = oncePerObject((_access: Access) => new Map<string, FileContent>());
 
-/** `home` is the folder of the role that reads. Git may ignore that folder and those above it, as for an installed role. */
-function isReadable({ files, isIgnored }: Access, path: string, home: string | undefined): boolean {
+/**
+ * Whether a path lies in the project, outside `.git`, and is not ignored by Git. It does not matter if Git ignores the
+ * folder of the role that reads (`home`) or a folder above it, as it does for an installed role.
+ */
+function isReadable({ files, isIgnored }: Access, { home }: SourceSearch, path: string): boolean {
   if (!files.admits(path)) return false;
   const aboveRole = new Set(
-    home === undefined
-      ? []
-      : [home, files.realPath(home)].flatMap((candidate) => pathAndParents(candidate)),
+    home === undefined ? [] : [home, files.realPath(home)].flatMap(pathAndParents),
   );
   return [path, files.realPath(path)].every(
     (candidate) =>

@@ -71,10 +71,11 @@ export function findUncertainty(
  */
 export function findUncertaintyIn(
   plays: Plays,
-  { step, host }: Viewpoint,
+  viewpoint: Viewpoint,
   layers: readonly Layer[],
   name: string,
 ): Uncertainty {
+  const { step, host } = viewpoint;
   const certainValue = foldValue(layers, name);
   const isMerged = certainValue?.kind === 'map' && step.run.interpreter.layers.combines === 'merge';
   // The layer that gives the certain value. A merged map has none, since every layer can add to it.
@@ -85,40 +86,33 @@ export function findUncertaintyIn(
     step.isLoading ? [] : listJoinedLayers(step, host, name, isMerged),
   );
   const isSame = plays.countsKeyOrder ? isSameInOrder : identical;
-  const differs = (value: Node | undefined): boolean =>
+  const isOtherValue = (value: Node | undefined): boolean =>
     value === undefined || certainValue === undefined || !isSame(value, certainValue);
   // A layer whose keys are all overwritten adds nothing to a merged map, though it may change the order of the keys.
-  const mayMatter = (layer: PlayLayer): boolean =>
+  const mayChangeValue = (layer: PlayLayer): boolean =>
     !isMerged || plays.countsKeyOrder === true || !isOverwritten(layer, possible.above, name);
   const values = rivals
-    .filter(mayMatter)
+    .filter(mayChangeValue)
     .toReversed()
     .flatMap((layer) => toPossibleValue(layer, name))
-    .filter(({ value }) => differs(value));
-
-  // If a task has set the winner, any unread file of the play may have decided its value, and not only a higher one.
-  const isSetByTask = winner?.kind === 'set_fact' || winner?.kind === 'include_vars';
-  // Nothing beats `-e`, and no task has run while Ansible loads the play.
-  const gapsOfRun = winner?.kind === 'extra_vars' || step.isLoading ? [] : listGaps(step.run, host);
+    .filter(({ value }) => isOtherValue(value));
+  const gaps = listRelevantGaps(viewpoint, winner, rivals, possible.above);
 
   // Whether a task may see another value than the certain one.
   const seesOtherValue = (task: Step): boolean => {
     const value = readValue(task, host, plays.nameInAnsible(name));
-    return value.kind !== 'known' || (value.node !== certainValue && differs(value.node));
+    return value.kind !== 'known' || (value.node !== certainValue && isOtherValue(value.node));
   };
   const isStartOfPlay = step.kind === 'play' && !step.isLoading;
-  // The start of a play stands for its tasks outside roles, which `listWorkOutside` gives. `listOutside` also has the
-  // end of the play. The possible values are dropped if all these steps see the certain value, as when a `set_fact`
-  // changes the variable and the next task certainly changes it back.
+  // The start of a play stands for its tasks outside roles. If one `set_fact` may change the variable and the next
+  // certainly changes it back, no task that does work sees the possible value, and so it is dropped.
+  // `listWorkOutside` gives those tasks, and `listOutside` adds the end of the play to them.
   const noTaskSeesValues =
     isStartOfPlay &&
     values.length > 0 &&
     listWorkOutside(step.run, host).length > 0 &&
     !listOutside(step.run, host).some(seesOtherValue);
-  return {
-    values: noTaskSeesValues ? [] : values,
-    gaps: withGapsOf(isSetByTask ? [...rivals, ...possible.above] : rivals, gapsOfRun),
-  };
+  return { values: noTaskSeesValues ? [] : values, gaps };
 }
 
 /**
@@ -148,10 +142,25 @@ function listAbove(
   ];
 }
 
-/** Puts the gaps of the layers that could not be read before the others. */
-function withGapsOf(layers: readonly PlayLayer[], gaps: readonly Gap[]): readonly Gap[] {
-  const more = layers.flatMap(({ gap }) => (gap === undefined || gaps.includes(gap) ? [] : gap));
-  return more.length === 0 ? gaps : [...new Set([...more, ...gaps])];
+/**
+ * The unread files that may change the value: first those of the `rivals`, and then those on the host's way through the
+ * plays. `aboveInventory` has all layers of the play that rank above the inventory.
+ */
+function listRelevantGaps(
+  { step, host }: Viewpoint,
+  winner: Layer | undefined,
+  rivals: readonly PlayLayer[],
+  aboveInventory: readonly PlayLayer[],
+): readonly Gap[] {
+  // Nothing beats `-e`, and no task has run while Ansible loads the play.
+  const ofRun = winner?.kind === 'extra_vars' || step.isLoading ? [] : listGaps(step.run, host);
+  // If a task has set the winner, any unread file of the play may have decided its value, and not only a higher one.
+  const isSetByTask = winner?.kind === 'set_fact' || winner?.kind === 'include_vars';
+  const layers = isSetByTask ? [...rivals, ...aboveInventory] : rivals;
+  const ofLayers = layers.flatMap(({ gap }) =>
+    gap === undefined || ofRun.includes(gap) ? [] : gap,
+  );
+  return ofLayers.length === 0 ? ofRun : [...new Set([...ofLayers, ...ofRun])];
 }
 
 /** Whether the certain layers above `layer` replace each key of its map, so that merging that map changes nothing. */
@@ -191,6 +200,10 @@ function toPossibleValue(layer: PlayLayer, name: string): PossibleValue | [] {
   };
 }
 
+/**
+ * The words after the origin that say when a layer applies. The `vars` and the loop variable of a task hold only in
+ * that task. Other layers of tasks and prompts get no words.
+ */
 function describeCondition({ kind, condition = '' }: PlayLayer): string {
   if (kind === 'task vars' || kind === 'loop_var') return ', only there';
   return kindsOfTasks.test(kind) ? '' : `, ${condition}`;

@@ -37,7 +37,7 @@ export function openSetters(
     // A key may be a template that gives the name, as in `set_fact: {"{{ item }}_port": 80}`.
     const findValue = ({ vars }: PlayLayer): Span | undefined =>
       (findEntry(vars, name) ?? vars.entries.find(({ key }) => mayBe(key, name)))?.value;
-    const project = runs[0]?.interpreter.project;
+    const project = runs[0]?.project;
     return {
       spans: [...new Set(layers.flatMap((layer) => findValue(layer) ?? []))],
       gaps: layers.flatMap(({ gap }) =>

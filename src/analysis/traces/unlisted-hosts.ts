@@ -58,13 +58,13 @@ export function listUnlisted(
  */
 export function listDifferences(
   inventory: OpenInventory,
-  resolved: ResolvedInventory,
+  { inventory: typedInventory }: ResolvedInventory,
   tag: Tag | undefined,
 ): readonly Difference[] {
-  const { ansible } = resolved.inventory;
+  const { ansible } = typedInventory;
   const layersOfListed = listSharedLayers(
-    resolved.inventory,
-    tag ? listWithIncluded(resolved.inventory, tag) : [],
+    typedInventory,
+    tag ? listWithIncluded(typedInventory, tag) : [],
   );
   const layersOfUnlisted = listLayersOfAddedHost(
     inventory,

@@ -55,7 +55,8 @@ export function compareSearchPaths(sides: Both<PlaySide>): readonly Doubt[] {
     goneByName.get(name)?.every((old) => old.addition === addition) ??
     oldAdditions.has(addition);
   const doubts = new Map<string, Doubt>();
-  const add = (
+  /** Records one doubt for each kind, role and addition. A use that needs no addition gets none. */
+  const addDoubt = (
     kind: `${'guessed' | 'lost' | 'regained'}-role`,
     { name, needs, addition }: RoleUse,
   ): void => {
@@ -65,12 +66,12 @@ export function compareSearchPaths(sides: Both<PlaySide>): readonly Doubt[] {
     memo(doubts, [kind, name, addition].join('\n'), () => ({ kind, name, needs: shown }));
   };
   for (const use of uses.new) {
-    // If Ansible finds the role now, each of its old uses that needed an addition is regained; `add` ignores the
-    // others. That does not hold if the playbook has a second use of the role, since that use still needs an addition.
-    if (use.needs !== undefined) add(wasNeeded(use) ? 'guessed-role' : 'lost-role', use);
+    if (use.needs !== undefined) addDoubt(wasNeeded(use) ? 'guessed-role' : 'lost-role', use);
+    // Ansible finds the role now, so its old uses are regained. That does not hold if the playbook has a second use of
+    // the role, since uses with one key differ in their additions, and so the second still needs one.
     else if (usesByKey.new.get(use.key)?.length === 1)
       for (const old of usesByKey.old.get(use.key) ?? goneByName.get(use.name) ?? [])
-        add('regained-role', old);
+        addDoubt('regained-role', old);
   }
   return [...doubts.values()];
 }

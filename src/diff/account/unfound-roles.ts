@@ -91,7 +91,7 @@ function explainUnfound(
   folder: string,
   missing: readonly Gap[],
 ): UnfoundRole | undefined {
-  const [reason] = missing.flatMap(({ name, span }) => {
+  return missing.flatMap(({ name, span }) => {
     // A name such as `acme.web.nginx` can only mean a folder that ends in its last part.
     if (!folder.endsWith(name.slice(name.lastIndexOf('.') + 1))) return [];
     // A play is taken to search a collection if its file mentions that anywhere.
@@ -102,8 +102,7 @@ function explainUnfound(
       searches,
     });
     return needs ? { kind: 'unfound-role' as const, role: name, needs } : [];
-  });
-  return reason;
+  })[0];
 }
 
 /**

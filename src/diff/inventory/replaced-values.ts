@@ -107,9 +107,8 @@ function listWords(text: string): readonly string[] {
 function listSecretParts(text: string, keptWords: ReadonlySet<string>): readonly string[] {
   const words = listWords(text);
   const lostWords = words.filter((word) => !keptWords.has(word));
-  if (holdsTemplate(text)) return lostWords;
-  if (lostWords.length === 0) return [];
-  return lostWords.length < words.length ? lostWords : [text];
+  const isWhollyLost = lostWords.length > 0 && lostWords.length === words.length;
+  return isWhollyLost && !holdsTemplate(text) ? [text] : lostWords;
 }
 
 /**

@@ -50,14 +50,15 @@ export function hidePlainText({ changes, sides, exposedSides, replacedTexts }: D
     shown = before.map(rule);
     return shown.some((change, index) => change !== before[index]);
   };
-  for (const key of exposedSides)
-    if (applyRule(createExposedRule(sides[key], key))) redactedSides.push(key);
+  for (const side of exposedSides)
+    if (applyRule(createExposedRule(sides[side], side))) redactedSides.push(side);
   // `replacedTexts` are the known plain texts. A hider replaces them in any text of its side.
   const hiders = createCopyHiders(replacedTexts);
   // Copies are hidden on both sides, but only a side that had the plain text is reported as redacted.
-  for (const key of replacedTexts.length === 0 ? [] : sideKeys) {
-    const hasHidden = applyRule(createCopyRule(hiders[key], key));
-    if (hasHidden && replacedTexts.some(({ side }) => side === key)) redactedSides.push(key);
+  for (const side of replacedTexts.length === 0 ? [] : sideKeys) {
+    const hasHidden = applyRule(createCopyRule(hiders[side], side));
+    if (hasHidden && replacedTexts.some((replaced) => replaced.side === side))
+      redactedSides.push(side);
   }
   return { changes: shown, redactedSides };
 }
@@ -66,7 +67,7 @@ export function hidePlainText({ changes, sides, exposedSides, replacedTexts }: D
 type Rule = (change: DisplayedChange) => DisplayedChange;
 
 /** Hides the values that contain a known plain text, and the results of the templates that read such a value. */
-function createCopyRule(hide: HideCopies, key: SideKey): Rule {
+function createCopyRule(hide: HideCopies, side: SideKey): Rule {
   const hasCopy = (text: string): boolean => hide(text) !== text;
   const isCopy: SecretTest = (_path, { value }) => hasCopy(String(value));
   // A template may compute something from the plain text, whichever change it is listed under.
@@ -75,16 +76,16 @@ function createCopyRule(hide: HideCopies, key: SideKey): Rule {
     ('origin' in result && readsHiddenValue(result.origin, isCopy));
   return (change) => {
     const { subject, name, derived = [] } = change;
-    const value = change[key]?.value;
+    const value = change[side]?.value;
     const texts = value?.nodes ? textsIn(value.nodes.compared) : [value?.text ?? value?.json ?? ''];
-    let shown = value?.holdsPlainText && texts.some(hasCopy) ? hideValue(change, key) : change;
+    let shown = value?.holdsPlainText && texts.some(hasCopy) ? hideValue(change, side) : change;
     // A group of `keyed_groups` may be named after the value.
     if (subject === 'group' && hasCopy(name)) shown = { ...shown, name: redacted };
     // `derived` has the values of other variables whose templates read the changed one.
     const isCopyRead = derived.some(({ results }) =>
-      results.some((result) => readsCopy(result[key])),
+      results.some((result) => readsCopy(result[side])),
     );
-    return isCopyRead ? hideResults(shown, key) : shown;
+    return isCopyRead ? hideResults(shown, side) : shown;
   };
 }
 
@@ -104,32 +105,34 @@ export function listSuspectedTexts(diff: Diff): readonly ReplacedText[] {
 }
 
 /** Hides whatever may be the plain text of a secret on an exposed side. */
-function createExposedRule(side: Side, key: SideKey): Rule {
-  const keyedGroups = listKeyedGroups(side);
-  const composed = new Set(side.resolved.inventory.ansible.compose.map(({ name }) => name));
+function createExposedRule(inventorySide: Side, side: SideKey): Rule {
+  const keyedGroups = listKeyedGroups(inventorySide);
+  const composedNames = new Set(
+    inventorySide.resolved.inventory.ansible.compose.map(({ name }) => name),
+  );
   return (change) => {
-    const { subject, name, keys, cause, isSameLayer, [key]: ofSide } = change;
-    if (ofSide === undefined) return change;
+    if (change[side] === undefined) return change;
+    const { subject, name, keys: variablePath, cause, isSameLayer } = change;
     let shown = change;
     // A group of `keyed_groups` may be named after the plain text.
     if (subject === 'group' && keyedGroups.has(name)) shown = { ...shown, name: redacted };
     // The `cause` says why the value has changed. If that is an entry of the inventory's `groups`, its name quotes a
     // condition, which may compare a variable with the plain text.
     if (cause?.kind === 'groups') shown = { ...shown, cause: { ...cause, name: redacted } };
-    const { value } = ofSide;
+    const { value } = change[side];
     // Only a value that shows a string or a number can be the plain text.
     if (!value?.holdsPlainText) return shown;
-    const counterpart = change[otherOf(key)]?.value;
+    const counterpart = change[otherOf(side)]?.value;
     // `isSameLayer` is only known for variables. For a service or an export, only the two values can show that the
     // change is an ordinary edit.
     if (subject !== 'variable')
-      return isPlainEdit(value, counterpart) ? shown : hideValue(shown, key);
+      return isPlainEdit(value, counterpart) ? shown : hideValue(shown, side);
     // A variable is harmless if the same layer (such as one file) sets it on both sides and `compose` does not compute
     // it, or if it is a quantity that only this side has.
     const isHarmless = counterpart
-      ? isSameLayer && !composed.has(keys[0] ?? '')
+      ? isSameLayer && !composedNames.has(variablePath[0] ?? '')
       : isQuantity(value);
-    return isHarmless ? shown : hideValue(shown, key);
+    return isHarmless ? shown : hideValue(shown, side);
   };
 }
 
@@ -141,20 +144,20 @@ function isQuantity({ json, words }: DisplayValue): boolean {
   return json === words && /\d/.test(json) && !mayBePlainSecret(json);
 }
 
-function hideValue(change: DisplayedChange, key: SideKey): DisplayedChange {
-  return hideResults({ ...change, [key]: { ...change[key], value: redactedDisplay } }, key);
+function hideValue(change: DisplayedChange, side: SideKey): DisplayedChange {
+  return hideResults({ ...change, [side]: { ...change[side], value: redactedDisplay } }, side);
 }
 
 /** Hides one side of the values that templates derive from a change. */
-function hideResults(change: DisplayedChange, key: SideKey): DisplayedChange {
+function hideResults(change: DisplayedChange, side: SideKey): DisplayedChange {
   const isShown = ({ results }: DerivedValue): boolean =>
-    results.some((result) => result[key].kind !== 'secret');
+    results.some((result) => result[side].kind !== 'secret');
   if (change.derived?.some(isShown) !== true) return change;
   const derived = change.derived.map((value) => ({
     ...value,
-    results: value.results.map((result) => ({ ...result, [key]: { kind: 'secret' } })),
+    results: value.results.map((result) => ({ ...result, [side]: { kind: 'secret' } })),
     // The remarks on how the results were computed are dropped together with the new results.
-    ...(key === 'new' && { notes: [], lacksPlayVariables: false }),
+    ...(side === 'new' && { notes: [], lacksPlayVariables: false }),
   }));
   return { ...change, derived };
 }

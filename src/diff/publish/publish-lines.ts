@@ -71,13 +71,13 @@ export function publishLines(
    * Collects the variables behind the hidden values of a line, if the other side does not read the same text. An index
    * at the end is dropped, so `keys[0]` is noted as `keys`.
    */
-  const noteHidden = ({ key, hidden }: ShownLine): void => {
+  const collectHiddenNames = ({ key, hidden }: ShownLine): void => {
     for (const { name, text } of listInputs(hidden.map(({ inputs }) => inputs)).filter(isWritten))
       if (name !== '' && !sides[otherOf(key)].read().has(text))
         hiddenNames.add(name.replace(/\[\d+\]$/, ''));
   };
   const lines: ChangeLine[] = [];
-  const joinedTexts = new Set<string>();
+  const printedWithTilde = new Set<string>();
   let previousContext: Context = { text: '', isInBranch: false };
   let shownCount = 0;
   // A hunk is a run of changed lines with no unchanged line between them.
@@ -88,16 +88,22 @@ export function publishLines(
     if (needsContextLine(context, previousContext))
       lines.push({ sign: ' ', text: escapeControls(context.text) || '…' });
     previousContext = context;
-    const firstLines = sideKeys.flatMap((key) =>
+    // Each side of a hunk may take half of the limit.
+    const linesToShow = sideKeys.flatMap((key) =>
       hunk.filter((edited) => edited.key === key).slice(0, maxLines / 2),
     );
-    shownCount += firstLines.length;
-    const shown = joinAlike(firstLines.map(printLine), joinedTexts, maxWhole, noteHidden);
+    shownCount += linesToShow.length;
+    const signedLines = signLines(
+      linesToShow.map(printLine),
+      printedWithTilde,
+      maxWhole,
+      collectHiddenNames,
+    );
     // The lines of a hunk are sorted by their signs.
     for (const sign of '-+~')
       pushAll(
         lines,
-        shown.filter((edited) => edited.sign === sign),
+        signedLines.filter((line) => line.sign === sign),
       );
   }
   if (shownCount < changedLines.length)
@@ -131,34 +137,34 @@ function collapseHiddenValues(
 
 /**
  * Gives the lines of one hunk their signs. Two lines that look the same, because they differ only in a hidden value,
- * become one with `~`, and `noteHidden` is called for both. `joinedTexts` collects these lines across hunks, so that
- * each is printed once.
+ * become one with `~`, and `collectHiddenNames` is called for both. `printedWithTilde` collects these lines across
+ * hunks, so that each is printed once.
  */
-function joinAlike(
+function signLines(
   lines: readonly ShownLine[],
-  joinedTexts: Set<string>,
+  printedWithTilde: Set<string>,
   maxWhole: number,
-  noteHidden: (line: ShownLine) => void,
+  collectHiddenNames: (line: ShownLine) => void,
 ): readonly ChangeLine[] {
   const textsOf = (key: ShownLine['key']): readonly string[] =>
     lines.flatMap((line) => (line.key === key ? line.text : []));
-  const texts = { old: textsOf('old'), new: textsOf('new') };
   return lines.flatMap((line): ChangeLine | [] => {
     const { key, text, hidden } = line;
-    const otherSideTexts = texts[otherOf(key)];
+    const sameSideTexts = textsOf(key);
+    const otherSideTexts = textsOf(otherOf(key));
     // A hidden value with several lines gets a `~` too, since one line of code stands for all of them.
     if (otherSideTexts.includes(text) || hidden.some((value) => value.text.trim().includes('\n'))) {
-      noteHidden(line);
-      return addIfNew(joinedTexts, text) ? { sign: '~', text: escapeLine(text) } : [];
+      collectHiddenNames(line);
+      return addIfNew(printedWithTilde, text) ? { sign: '~', text: escapeLine(text) } : [];
     }
     // `contrast` cuts a long line around its differences from its counterpart, the line in the same position on the
     // other side. If the sides have different numbers of lines, a line that starts in the same way is preferred.
     const start = text.slice(0, maxWhole / 2);
     const similar =
-      otherSideTexts.length === texts[key].length
+      otherSideTexts.length === sameSideTexts.length
         ? undefined
         : otherSideTexts.find((other) => other.startsWith(start));
-    const counterpart = similar ?? otherSideTexts[texts[key].indexOf(text)];
+    const counterpart = similar ?? otherSideTexts[sameSideTexts.indexOf(text)];
     const sign = key === 'old' ? '-' : '+';
     return counterpart === undefined || text.length <= maxWhole
       ? { sign, text: escapeLine(text) }

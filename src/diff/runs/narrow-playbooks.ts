@@ -136,10 +136,12 @@ function findImport(
   const folder = dirname(outer.path);
   const namesBesideOuter =
     folder === dirname(inner.path) ? [] : sides.new.project().files.listNames(folder);
-  const suppliesPlays = (name: string): boolean =>
-    /^(?:(?:group|host)_vars|library|module_utils|\w+_plugins)$/.test(name);
-  return isImportedPlainly && !namesBesideOuter.some(suppliesPlays) ? start : undefined;
+  const suppliesPlays = namesBesideOuter.some((name) => foldersForPlays.test(name));
+  return isImportedPlainly && !suppliesPlays ? start : undefined;
 }
+
+/** The folders beside a playbook from which Ansible loads variables and plugins. */
+const foldersForPlays = /^(?:(?:group|host)_vars|library|module_utils|\w+_plugins)$/;
 
 /** The stops of an imported playbook, and those before and after it in the outer one. */
 type StopsAroundImport = Readonly<Record<'earlier' | 'imported' | 'later', readonly Stop[]>>;
@@ -163,19 +165,17 @@ function needsEarlier(calls: ComparedCalls, { earlier, imported }: StopsAroundIm
     onSameHosts.some(
       ({ step: { task } }) => task && /(?:_facts|getent)$/.test(callOf(task).module),
     );
-  // `findReader` gives the first imported task that reads a name which passes one of two tests. `anywhere` applies to
-  // every read, and `ofOthers` only to a read of another host's variable through `hostvars`. A name that the imported
-  // playbook registers itself is harmless. `anyVariable` stands for a read whose name is computed.
-  const anywhere = (name: string): boolean =>
-    (needsFacts && isFact(name)) ||
-    (setOnSameHosts.has(name) && !registered.has(name)) ||
-    (name === anyVariable && setOnSameHosts.size > 0);
-  return (
-    findReader(calls, imported, {
-      anywhere,
-      ofOthers: (name) => isFact(name) || setOnAnyHost.has(name),
-    }) !== undefined
-  );
+  const reader = findReader(calls, imported, {
+    // The test for every name that a task reads. A name that the imported playbook registers itself is harmless, and
+    // `anyVariable` stands for a name that is computed.
+    anywhere: (name) =>
+      (needsFacts && isFact(name)) ||
+      (setOnSameHosts.has(name) && !registered.has(name)) ||
+      (name === anyVariable && setOnSameHosts.size > 0),
+    // The further test for a name that a task reads from another host, through `hostvars`.
+    ofOthers: (name) => isFact(name) || setOnAnyHost.has(name),
+  });
+  return reader !== undefined;
 }
 
 function listHosts(stops: readonly Stop[]): ReadonlySet<string> {
@@ -206,19 +206,14 @@ function isTouchedLater(
 ): boolean {
   // A *catalog* gives the calls of a task on a host: the uses of its module, with the arguments evaluated.
   const catalog = compared.catalogs.new;
-  /** The tasks among `stops` that may change a path, in the plays that share a host with one of the `others`. */
-  const listWriters = (stops: readonly Stop[], others: readonly Stop[]): readonly Step[] =>
-    selectOnHostsOf(stops, others).flatMap(({ kind, step }) =>
-      kind === 'step' && step.task && namesPath(step.task) ? step : [],
-    );
-  const writers = listWriters(imported, later);
+  const importedWriters = listWriters(imported, later);
   const laterWriters = listWriters(later, imported);
-  if (writers.length === 0 || laterWriters.length === 0) return false;
+  if (importedWriters.length === 0 || laterWriters.length === 0) return false;
   const laterHosts = listHosts(later);
   const hosts = [...listHosts(imported)].filter(
     (host) => laterHosts.has(host) && catalog.hasHost(host),
   );
-  if (hosts.length * (writers.length + laterWriters.length) > maxVisits) return true;
+  if (hosts.length * (importedWriters.length + laterWriters.length) > maxVisits) return true;
   // Equal calls have equal digests. The handlers that they notify do not matter here.
   const { digestOf } = createComparer(compared, () => '');
   // This cheaper catalog finds the tasks with the same path. Only those may need all arguments from `catalog`.
@@ -229,15 +224,22 @@ function isTouchedLater(
     const listPathCalls = (steps: readonly Step[]): readonly Call[] =>
       steps.flatMap((step) => listCalls(catalogOfPaths, step));
     const digestsOf = ({ step }: Call): string => listCalls(catalog, step).map(digestOf).join();
-    const byPath = groupedBy(listPathCalls(writers), pathOf);
+    const importedByPath = groupedBy(listPathCalls(importedWriters), pathOf);
     return listPathCalls(laterWriters).some((call) => {
       const isSameCall = (earlier: Call): boolean =>
         earlier.step.node === call.step.node && digestsOf(earlier) === digestsOf(call);
       const path = pathOf(call);
       // True if the imported playbook writes the path too, and none of its calls for that path is this same call.
-      return path !== '' && byPath.get(path)?.some(isSameCall) === false;
+      return path !== '' && importedByPath.get(path)?.some(isSameCall) === false;
     });
   });
+}
+
+/** The tasks among `stops` that may change a path, in the plays that share a host with one of the `others`. */
+function listWriters(stops: readonly Stop[], others: readonly Stop[]): readonly Step[] {
+  return selectOnHostsOf(stops, others).flatMap(({ kind, step }) =>
+    kind === 'step' && step.task && namesPath(step.task) ? step : [],
+  );
 }
 
 /** Whether a task may change a path. Modules that only read one do not count. */

@@ -97,24 +97,38 @@ function checkSuspect(
   const message = `nothing ${isResult ? 'registers' : 'sets'} \`${name}\``;
   const advice = advise(name, { meant, set: setterSpans[0], misplaced, slip: misspelledSide });
   const finding = diagnostic('lint/never-set', reportedRead, message, advice);
-  const isFullyRead = (play: Play): boolean => contentsOf(project, play).gaps.length === 0;
-  // A result is certainly missing if there is a likely cause, or if its plays have no unread role or file (a gap) that
-  // may register it. A variable is certainly misspelled if the similar name is one edit away.
+  // A result is certainly missing if there is a likely cause, or if nothing unread may register it. A variable is
+  // certainly misspelled if the similar name is one edit away (`areTwins`).
   const isCertain = isResult
-    ? (meant ?? misplaced) !== undefined ||
-      listCheckedPlays(project, reportedRead.source).every(isFullyRead)
+    ? (meant ?? misplaced) !== undefined || arePlaysFullyRead(project, reportedRead.source)
     : areTwins(name, meant ?? '');
-  // `unread-variables.ts` may report the same mistake where the similar name is set. A finding is dropped if one in its
-  // `explainedBy` or `yieldsTo` is printed. These are matched by code and place, so they need no message.
-  const asUnread = (span: Span): Diagnostic => diagnostic('lint/unread-variable', span, '');
   const suggested = misspelledSide === 'set' ? undefined : meant;
   if (isCertain && !hasDefaults)
-    return { diagnostic: finding, meant: suggested, explainedBy: setterSpans.map(asUnread) };
+    return { diagnostic: finding, meant: suggested, explainedBy: unreadVariablesAt(setterSpans) };
   // The hint gives way to `lint/unread-variable` at the read or at a setter. But if the similar name has more setters
   // than this name has reads, `name-pairs.ts` moves that finding to the read, so only the read counts.
   const competingSpans =
     setterSpans.length > reads.length ? [reportedRead] : [reportedRead, ...setterSpans];
-  return { diagnostic: asHint(finding), meant: suggested, yieldsTo: competingSpans.map(asUnread) };
+  return {
+    diagnostic: asHint(finding),
+    meant: suggested,
+    yieldsTo: unreadVariablesAt(competingSpans),
+  };
+}
+
+/**
+ * The findings with which `unread-variables.ts` may report the same mistake. A finding is dropped if one in its
+ * `explainedBy` or `yieldsTo` is printed. These are matched by code and place, so they need no message.
+ */
+function unreadVariablesAt(spans: readonly Span[]): readonly Diagnostic[] {
+  return spans.map((span) => diagnostic('lint/unread-variable', span, ''));
+}
+
+/** Whether all roles and files of the plays that use a file could be read. */
+function arePlaysFullyRead(project: Project, source: Source): boolean {
+  return listCheckedPlays(project, source).every(
+    (play) => contentsOf(project, play).gaps.length === 0,
+  );
 }
 
 function hasDefault({ guard }: NameRead): boolean {
@@ -162,11 +176,11 @@ function findOnlyReads(
   // Any mention besides the reads and the misplaced `register` may set the name in a way that is not understood.
   const explained = new Set([...reads.map(({ span }) => span), ...misplaced].map(identify));
   // `isPassed` is true if this command, a script or a document passes the name with `-e`.
-  const isMeant =
+  const mayBeSet =
     mentions.some((span) => !explained.has(identify(span))) ||
     isSetAnywhere(files, name) ||
     isPassed(project, name);
-  return isMeant ? undefined : { reads, misplaced: misplaced[0] };
+  return mayBeSet ? undefined : { reads, misplaced: misplaced[0] };
 }
 
 interface Clues {

@@ -52,10 +52,10 @@ export function collectOverrides(
   isReadInside: (variable: string) => boolean,
 ): Overrides {
   const overrides = new Map<string, Override>();
-  const unused = new Map<string, UnusedValue>();
+  const lostOnSomeHost = new Map<string, UnusedValue>();
   // Decides the contest between the layers that set one variable. It records each override, and enters each value that
-  // loses as a whole in `unused`. That is provisional, since the value may still win on another host.
-  const decide = (layers: readonly Layer[], variable: string): Contest => {
+  // loses as a whole in `lostOnSomeHost`.
+  const decideContest = (layers: readonly Layer[], variable: string): Contest => {
     const contest: Contest = { overrides: [], lostWhole: [] };
     for (const lost of findLostValues(layers, variable)) {
       const high = settingOf(lost, 'winner');
@@ -64,25 +64,26 @@ export function collectOverrides(
       if (high.layer.kind === 'unattributed' || variable === 'ansible_group_priority') continue;
       const id = [identify(high), identify(low), ...lost.keys].join('\n');
       contest.overrides.push(memo(overrides, id, () => ({ ...lost, high, low, hosts: [] })));
-
+      // With several `keys`, only a part of a merged map is lost.
+      if (lost.keys.length > 1) continue;
       // A value of a typed inventory is not unused if the inventory reads it, or if it is a default: a value that hosts
       // share, as that of a tag, and that only `host_vars` override.
       const isDefault = low.layer.kind !== 'host' && high.layer.kind === 'host_vars';
-      const isStillNeeded = (): boolean =>
-        isTypedLayer(low.layer) && (isDefault || isReadInside(variable));
-      // With several `keys`, only a part of a merged map is lost.
-      if (lost.keys.length > 1 || isStillNeeded()) continue;
+      if (isTypedLayer(low.layer) && (isDefault || isReadInside(variable))) continue;
       contest.lostWhole.push(low.entry);
-      const { replacements } = memo(unused, identify(low), () => ({ ...low, replacements: [] }));
+      const { replacements } = memo(lostOnSomeHost, identify(low), () => ({
+        ...low,
+        replacements: [],
+      }));
       replacements.push(listReplacements(layers, low));
     }
     return contest;
   };
-  const listContests = contestLister(decide);
+  const listContests = contestLister(decideContest);
   // The values that some host ends up with, wholly or in part. In the example above, `web1` enters `port: 80` in
-  // `unused`. If `db1` is not in `web`, it enters that value here, which takes it out of the result.
-  const effective = new Set<string>();
-  // Only for speed: the entries of each layer that have lost on all hosts so far. All others are in `effective`.
+  // `lostOnSomeHost`. If `db1` is not in `web`, it enters that value here, so that the value is not unused.
+  const keptOnSomeHost = new Set<string>();
+  // Only for speed: the entries of each layer that have lost on all hosts so far. All others are in `keptOnSomeHost`.
   const alwaysLost = new Map<Layer, readonly Entry[]>();
   for (const { name, layers } of hosts) {
     const lostWhole = new Set<Entry>();
@@ -93,7 +94,7 @@ export function collectOverrides(
     for (const layer of layers) {
       const entries = alwaysLost.get(layer) ?? layer.vars.entries;
       for (const entry of entries)
-        if (!lostWhole.has(entry)) effective.add(identify({ layer, entry }));
+        if (!lostWhole.has(entry)) keptOnSomeHost.add(identify({ layer, entry }));
       alwaysLost.set(
         layer,
         entries.filter((entry) => lostWhole.has(entry)),
@@ -102,7 +103,7 @@ export function collectOverrides(
   }
   return {
     overrides: [...overrides.values()],
-    unused: [...unused].flatMap(([id, value]) => (effective.has(id) ? [] : [value])),
+    unused: [...lostOnSomeHost].flatMap(([id, value]) => (keptOnSomeHost.has(id) ? [] : [value])),
   };
 }
 

@@ -13,7 +13,7 @@ import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { keyOfOrigin } from '../../playbooks/describe-read.js';
 import { mapsOf } from '../../playbooks/fields.js';
 import { isTemplated, hasFixedText, toPattern } from '../../jinja/name-pattern.js';
-import { keyOfValue, mapAt, hasUnknownPart } from '../../playbooks/nodes.js';
+import { keyOfValue, mapOf, hasUnknownPart } from '../../playbooks/nodes.js';
 import { parameters, type VarsSource } from '../../playbooks/role-order.js';
 import { searchBelow } from '../../playbooks/roles.js';
 import {
@@ -56,6 +56,7 @@ export function include(step: TaskStep, walker: Walker): void {
   const choices = choose(step, isImport);
   noteGaps(step, choices, isImport);
   for (const branches of listBranches(choices)) {
+    // These are the branches of one iteration. `repeats` is set for the iteration that stands for a whole unknown loop.
     const [first] = branches;
     // An import with a known name is no condition: its tasks only inherit its keywords.
     if (isImport && first?.isGuess === false && branches.length === 1) {
@@ -123,12 +124,7 @@ function scopeInBranch(
   stretch: Stretch,
 ): Scope {
   const { share } = step.run.interpreter.sharing;
-  // With `run_once`, only the first host includes anything. A play with a single host is exempt if `takesVisible` is
-  // set, as it is when the plays are followed to list their tasks and render their files.
-  const isForFirstHost =
-    step.task.action.startsWith('include') &&
-    hasFlag(step, 'run_once') &&
-    !(step.run.interpreter.takesVisible && step.run.listHosts().size === 1);
+  const isForFirstHost = includesOnlyForFirstHost(step);
   // Says whether a host enters the branch: undefined if it does not, and otherwise the *doubts*, which are the
   // conditions that only a run decides. `share` computes this once for all hosts that are alike.
   const enters = share((host): Doubts => {
@@ -145,30 +141,46 @@ function scopeInBranch(
   const choices = [...branch.choices.values()];
   // Unlike `branch.isGuess`, this is true only if no host of the branch knows the name.
   const isGuess = choices.every(({ isKnown }) => !isKnown);
-  // The file is entered only because the name may be any at all, as with `{{ hook }}`.
-  const isWild =
-    isGuess &&
-    includesTasks(step.task) &&
-    !hasFixedText(toPattern(nameOfFile(step.task))) &&
-    choices.every(({ gaps }) => gaps.length > 0);
   const isSameForAll = !branch.isGuess && !branch.repeats && branch.hosts === undefined;
-  const maySkip = nodeAt(step.node, 'when') !== undefined || isOptional(step.node);
-  // Every host that gets to the include takes this branch.
-  const isForAll = isSameForAll && !isForFirstHost && !maySkip && isSelected(step) === 'yes';
-  // Whether the host enters this branch exactly once if the `when` of the include holds.
-  const isOnlyWay = (host: string): boolean => {
-    const choice = branch.choices.get(of(host));
-    return choice?.isKnown === true && !choice.iteration.isGuess && !isForFirstHost;
-  };
   const scope = withCondition(step.scope, {
     enters,
     stretch,
     isGuess,
-    isWild,
-    isForAll,
-    isOnlyWay,
+    // The file is entered only because the name may be any at all.
+    isWild: isGuess && mayNameAnyFile(step.task) && choices.every(({ gaps }) => gaps.length > 0),
+    // Every host that gets to the include takes this branch.
+    isForAll: isSameForAll && !isForFirstHost && !mayBeSkipped(step),
+    // Whether the host enters this branch exactly once if the `when` of the include holds.
+    isOnlyWay(host) {
+      const choice = branch.choices.get(of(host));
+      return choice?.isKnown === true && !choice.iteration.isGuess && !isForFirstHost;
+    },
   });
   return { ...scope, hosts: branch.hosts ?? scope.hosts };
+}
+
+/**
+ * With `run_once`, only the first host includes anything. A play with a single host is exempt if `takesVisible` is set,
+ * as it is when the plays are followed to list their tasks and render their files.
+ */
+function includesOnlyForFirstHost(step: TaskStep): boolean {
+  return (
+    step.task.action.startsWith('include') &&
+    hasFlag(step, 'run_once') &&
+    !(step.run.interpreter.takesVisible && step.run.listHosts().size === 1)
+  );
+}
+
+/** True for `include_tasks: "{{ hook }}"`, whose name has no fixed text. */
+function mayNameAnyFile(task: Task): boolean {
+  return includesTasks(task) && !hasFixedText(toPattern(nameOfFile(task)));
+}
+
+/** Whether a `when`, its tags or a keyword such as `failed_when` (`isOptional`) may keep a task from taking effect. */
+function mayBeSkipped(step: TaskStep): boolean {
+  return (
+    nodeAt(step.node, 'when') !== undefined || isOptional(step.node) || isSelected(step) !== 'yes'
+  );
 }
 
 /**
@@ -250,7 +262,7 @@ function toItemSource(
   const { keep, takesVisible } = step.run.interpreter;
   const node = nodeAt(vars, name);
   if (vars === undefined || node === undefined) return undefined;
-  const source = { kind: 'loop_var', from: mapAt(vars, [[name, node]]) } as const;
+  const source = { kind: 'loop_var', from: mapOf(vars, name, node) } as const;
   const key = `item ${name} ${keyOfValue(node)} ${keyOfOrigin(node)}`;
   const isWhollyUnknown = node.kind === 'unknown' || containsTemplate(node);
   // If files are rendered (`takesVisible`), an item with an unknown part counts as unknown too.
@@ -261,8 +273,9 @@ function toItemSource(
   const unknown = { ...unknownValue('input', vars), parts: isWhollyUnknown ? undefined : node };
   return keep(takesVisible ? step : step.node, `${key} ${takesVisible && index}`, () => ({
     ...source,
-    // A source with a `condition` is not certain to apply. `anyItem` is set if the whole loop is unknown.
+    // A `condition` marks the source as uncertain. Its text is for people, and completes "may apply …".
     condition: 'only there',
+    // `anyItem` is set if the whole loop is unknown.
     result: anyItem ?? withRecipe(unknown, { kind: 'item', step, index }),
   }));
 }

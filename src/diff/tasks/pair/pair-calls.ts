@@ -40,11 +40,14 @@ export function pairCalls(
   const nameOf = ({ step, name }: Call): string =>
     step.task ? writtenName(step) : (textOfArgument(name) ?? '');
   const namesBySide = mapBoth(calls, (list) => new Set(list.map(({ call }) => nameOf(call))));
-  // Each key function below gives equal texts for the calls to pair. To keep a call out of its round, it returns
-  // `side`, which no call of the other side has.
-  // `looseKey` makes such a function from some parts of a call. A part that is undefined keeps the call out of the
-  // round, while `''` only stands for a part that need not match.
-  const looseKey =
+  // `pairBy` tries one key after the other, and pairs the calls for which it gives equal texts. A key keeps a call out
+  // of its round by returning the name of the call's side, `old` or `new`, which no call of the other side has.
+
+  /**
+   * Makes a key for the calls of edited tasks from the parts that must stay the same. A part that is undefined keeps
+   * the call out of the round.
+   */
+  const byKeptParts =
     (listParts: (call: Call) => readonly (string | undefined)[]) =>
     ({ call }: PlacedCall, side: SideKey): string => {
       const { step } = call;
@@ -60,7 +63,7 @@ export function pairCalls(
       return parts.includes(undefined) ? side : parts.join('\n');
     };
   // The same text of the task, wherever it stands.
-  const byTask = ({ call }: PlacedCall, side: SideKey): string =>
+  const byTextOfTask = ({ call }: PlacedCall, side: SideKey): string =>
     call.step.task
       ? [keyOfValue(call.step.node), moduleOf(call), keyOfSubject(call)].join(' ')
       : side;
@@ -82,20 +85,20 @@ export function pairCalls(
     // Unequal calls in one row, as of a task that reads a changed variable.
     ({ call, row }) => [row, moduleOf(call), nameOf(call), keyOfSubject(call)].join(' '),
     // A play can enter one role both with and without the tag `never`, so calls that agree in that are paired first.
-    (placed, side) => `${byTask(placed, side)} ${hasNeverTag(placed.call)}`,
-    byTask,
+    (placed, side) => `${byTextOfTask(placed, side)} ${hasNeverTag(placed.call)}`,
+    byTextOfTask,
     // Edited tasks that keep their module and subject, first with their name and then without.
-    looseKey((call) => [moduleOf(call), nameOf(call), keyOfSubject(call)]),
-    looseKey((call) => [moduleOf(call), keyOfSubject(call)]),
+    byKeptParts((call) => [moduleOf(call), nameOf(call), keyOfSubject(call)]),
+    byKeptParts((call) => [moduleOf(call), keyOfSubject(call)]),
     // A task with a name is paired by its role and that name, even if its module has changed. Any other call must keep
     // its module. So must a call with a `gap`, which stands for an unread role or file that `moduleOf` names.
-    looseKey((call) => [
+    byKeptParts((call) => [
       call.role ?? '',
       nameOf(call),
       call.step.task && !call.gap && nameOf(call) ? '' : moduleOf(call),
     ]),
     // The last resort is the same module at the same place of the same file.
-    looseKey((call) => [
+    byKeptParts((call) => [
       moduleOf(call),
       call.step.task || call.module === 'play' ? formatLocation(call.span) : undefined,
     ]),
@@ -117,17 +120,17 @@ export function findMoves(
 ): (pair: CallPair) => Verdict {
   const oldIndexes = new Map(old.map((placed, index) => [placed, index]));
   /**
-   * Finds the moved pairs among the candidates. A pair has moved if an unchanged call that `counts` lies between its
-   * old and its new row. Of the other pairs, the longest series that keeps its order stays, and the rest has moved.
+   * Finds the moved pairs among the candidates. A pair has moved if an unchanged call that `isRelevant` lies between
+   * its old and its new row. Of the other pairs, the longest series that keeps its order stays, and the rest has moved.
    */
   const findMoved = (
     candidates: readonly Both<PlacedCall>[],
-    counts: (call: Call) => boolean,
+    isRelevant: (call: Call) => boolean,
   ): ReadonlySet<CallPair> => {
     const passesUnchanged = ({ old: from, new: to }: Both<PlacedCall>): boolean => {
       // Tasks and handlers have separate orders, and changing places with an equal call has no effect.
       const isPassed = (call: Call): boolean =>
-        counts(call) &&
+        isRelevant(call) &&
         call.step.isHandler === to.call.step.isHandler &&
         digestOf(call) !== digestOf(to.call);
       for (let row = Math.min(from.row, to.row) + 1; row < Math.max(from.row, to.row); row++)

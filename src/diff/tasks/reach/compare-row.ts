@@ -44,7 +44,6 @@ export const hostPatterns = 'host patterns';
  * True if the row itself counts as edited. The variables and hosts in which it differs are added to `search.spread`.
  */
 export function compareRow(sides: Both<PlaySide>, search: ReachSearch, row: Row): boolean {
-  const { edits, spread } = search;
   if (!isOnBothSides(row)) {
     const { step } = latestOf(row);
     // All variables of an added or removed play count as changed.
@@ -59,8 +58,8 @@ export function compareRow(sides: Both<PlaySide>, search: ReachSearch, row: Row)
   const steps = stepsOfRow(row);
   // A row may also stand for an unread file, a flush of handlers, or the services in an `inventory.yaml` of this tool
   // (`components`). Of these, only the services can be edited.
-  if (steps === undefined) return row.new.kind === 'components' && edits.changesServices;
-  const { kind, task, use, run } = steps.new;
+  if (steps === undefined) return row.new.kind === 'components' && search.edits.changesServices;
+  const { kind, task, run } = steps.new;
   // The step is *given* the `vars` and parameters of the role entries, includes and blocks around it. Their changes
   // count for the whole play, which starts at `run.steps[0]`, since some versions of Ansible let the whole play see the
   // `vars` of a role.
@@ -72,9 +71,15 @@ export function compareRow(sides: Both<PlaySide>, search: ReachSearch, row: Row)
   // The given variables also reach the check of the role's arguments (`roleParameters`), and decide whether two entries
   // of the role are equal, so that it runs only once (`wordOfRole`).
   if (kind === 'role')
-    for (const word of [roleParameters, wordOfRole(steps.new)]) spread.addWord(word, causesOfGiven);
-  // Only these three kinds of step load variables.
-  if (kind !== 'play' && kind !== 'role' && task?.action !== 'include_vars') return false;
+    for (const word of [roleParameters, wordOfRole(steps.new)])
+      search.spread.addWord(word, causesOfGiven);
+  const loadsVariables = kind === 'play' || kind === 'role' || task?.action === 'include_vars';
+  return loadsVariables && compareLoaded(sides, search, steps);
+}
+
+/** Adds the changed variables that a play, a role or an `include_vars` loads. True if the row counts as edited. */
+function compareLoaded(sides: Both<PlaySide>, search: ReachSearch, steps: Both<Step>): boolean {
+  const { kind, use } = steps.new;
   const loadedMaps = mapBoth(steps, listDefinitions);
   const loadedPaths = mapBoth(steps, listLoadedPaths);
   addChangedVariables(search, steps.new, loadedMaps);
@@ -95,7 +100,7 @@ export function compareRow(sides: Both<PlaySide>, search: ReachSearch, row: Row)
     (loadedPaths.new.all.includes(path) &&
       !loadedMaps.new.some(({ source }) => source.path === path));
   // An edit of such a file makes the row edited, and so does an edit in the `meta` of the row's role.
-  return edits.files.some(
+  return search.edits.files.some(
     ({ paths, role }) =>
       isLoadedAsWhole(paths.new) ||
       (kind === 'role' &&

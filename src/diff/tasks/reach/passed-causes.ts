@@ -59,7 +59,11 @@ export function createCauseFilter(
     listWrites(step).isShared ? origins.widen(causes & ~taskEdit) | causes : causes;
   // The traces that found a difference, minus those that found none.
   let wasted = 0;
-  /** Traces the task for each host, and keeps the causes of the hosts on which its outcome differs. */
+  /**
+   * Traces the task for each host, and keeps the causes of the hosts on which its outcome differs. Take the task in the
+   * header, with one cause that changes `db.port` on `web1` and another that changes `db.host` on `web2`. The outcome
+   * differs only on `web2`, so only the second cause passes.
+   */
   const selectByTrace = (steps: Both<Step>, causes: Causes): Causes => {
     // Nothing is traced once too much work is spent. Nor is it if a cause is a variable of an unreadable file, since
     // the tasks that such a variable reaches are never evaluated anyway.
