@@ -73,7 +73,7 @@ export function fixInventory(
     const findings = findingsWithAdopted(resolution, { ...options, project });
     const mayTry = (finding: Finding): finding is FixableFinding => {
       if (finding.fix === undefined || refused.has(keyOf(finding, files))) return false;
-      const edits = editsFor(finding.fix.removals, resolution.loaded.workspace.documents);
+      const edits = editsOf([finding], resolution);
       return edits?.every(({ source }) => isEditable(source.path)) === true;
     };
     const candidates = round < maxRounds && resolution.valid ? findings.filter(mayTry) : [];
@@ -113,12 +113,13 @@ function keyOf({ diagnostic, fix }: Finding, files: EditedFiles): string {
   return [code, span.source.path, span.start, message, fix?.title].join(' ');
 }
 
+/** The edits that make the removals of all findings. Undefined if some text cannot be removed cleanly. */
 function editsOf(
-  findings: readonly FixableFinding[],
+  findings: readonly Finding[],
   { loaded }: Resolution,
 ): readonly TextEdit[] | undefined {
   return editsFor(
-    findings.flatMap(({ fix }) => fix.removals),
+    findings.flatMap(({ fix }) => fix?.removals ?? []),
     loaded.workspace.documents,
   );
 }

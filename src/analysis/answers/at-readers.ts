@@ -64,7 +64,12 @@ interface PlayReaders {
   readonly showsStart: boolean;
 }
 
-/** The looks of the readers in one play, after those of its start if these add anything. */
+/**
+ * The looks in one play, in this order:
+ * 1. the certain value at its start, if a reader sees that value too, so that the whole play is named as its place;
+ * 2. with `showsStart`, the start with its possible values, as `get` shows it;
+ * 3. each reader.
+ */
 function lookInPlay(
   lookAt: (step: Step) => Look,
   start: Step,
@@ -78,31 +83,36 @@ function lookInPlay(
   const placesWinningAtReaders = new Set(
     valuesOfReaders.flat().flatMap(({ winners }) => winners.map(({ span }) => keyOfSpan(span))),
   );
-  // True if no reader certainly gets this possible value, either as a whole or in one of its keys.
-  const isUnseenByReaders = ({ span, value }: PossibleValue): boolean =>
-    ![span, ...entriesOf(value).map((entry) => entry.value)].some((place) =>
-      placesWinningAtReaders.has(keyOfSpan(place)),
-    );
   // The start of a play or role does not list a value as possible if the look of a reader shows it as certain.
   const lookWithoutRepeats = (step: Step): Look =>
-    step.task ? lookAt(step) : keepPossible(lookAt(step), isUnseenByReaders);
+    step.task
+      ? lookAt(step)
+      : keepPossible(lookAt(step), (value) => !isWrittenAt(placesWinningAtReaders, value));
 
   const atStart = lookAt(start);
   const looks: Look[] = [];
-  // If a reader sees the value that the play starts with, the play as a whole is named as a place of that value.
-  // This look shows only the certain value, and none of the possible ones.
-  if (valuesOfReaders.map(keyOfLeaves).includes(keyOfLeaves(atStart.origin.leaves)))
-    looks.push(keepPossible(atStart, () => false));
-  // With `showsStart`, the start is shown with the answer that `get` gives. A reader outside roles shows the same, so
-  // the start is then needed only if it has possible values, of which `get` warns.
+  const readerSeesStartValue = valuesOfReaders
+    .map(keyOfLeaves)
+    .includes(keyOfLeaves(atStart.origin.leaves));
+  if (readerSeesStartValue) looks.push(keepPossible(atStart, () => false));
+  // `use` is the role that a step is in. `isLoading` marks what Ansible evaluates before any task, such as `hosts`.
   const isReadOutsideRoles = readingSteps.some(
     ({ step }) => step.use === undefined && !step.isLoading,
   );
-  if (showsStart && (!isReadOutsideRoles || atStart.uncertainty.values.length > 0))
+  // A reader outside roles already shows what `get` does, except for the possible values, of which `get` warns.
+  const startAddsSomething = !isReadOutsideRoles || atStart.uncertainty.values.length > 0;
+  if (showsStart && startAddsSomething)
     pushAll(looks, splitIntoTasks(atStart, start).map(lookWithoutRepeats));
   for (const { step, spans, isAssumed } of readingSteps)
     looks.push({ ...lookWithoutRepeats(step), reads: toReads(spans, through, isAssumed) });
   return looks;
+}
+
+/** Whether a possible value, or one of its keys, is written at one of the `places`, which `keyOfSpan` has named. */
+function isWrittenAt(places: ReadonlySet<string>, { span, value }: PossibleValue): boolean {
+  return [span, ...entriesOf(value).map((entry) => entry.value)].some((place) =>
+    places.has(keyOfSpan(place)),
+  );
 }
 
 /**
@@ -113,8 +123,7 @@ function splitIntoTasks(
   { host: { host }, uncertainty: { values } }: Look,
   step: Step,
 ): readonly Step[] {
-  // `isLoading` marks what Ansible evaluates before any task, such as `hosts`. `values` are the possible values, and
-  // without any, all tasks see the same.
+  // `values` are the possible values. Without any, all tasks see the same.
   if (step.task || step.isLoading || values.length === 0) return [step];
   const role = step.use?.role.path;
   // A play is split only if a task outside its roles acts on the host. `listOutside` gives those tasks and the end of

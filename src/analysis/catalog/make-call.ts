@@ -56,6 +56,10 @@ export function makeCall(job: CallJob, pass: CallPass): Call {
   return fault === undefined ? finalCall : { ...finalCall, fault };
 }
 
+/**
+ * Evaluates the arguments, then the keywords, and then the files that the call writes. Beside the call, it gives what
+ * `findFault` needs: the first failure (`inArguments`), and the undefined names that were read (`lackedNames`).
+ */
 function evaluateCall(job: CallJob, pass: CallPass): ArgumentProblems & { readonly call: Call } {
   const { engine, step } = job;
   const { scope, conditions } = pass;
@@ -63,21 +67,23 @@ function evaluateCall(job: CallJob, pass: CallPass): ArgumentProblems & { readon
   const { read, failures, wholeEntries } = openArguments(job, scope);
   const module = readModule(step, read);
   // `observe` gives the `result` of a function, with the notes and undefined names that came up while it ran.
-  const ofArguments = engine.observe(() => readArguments(step, module, read));
-  const args = ofArguments.result;
+  const observedArguments = engine.observe(() => readArguments(step, module, read));
+  const args = observedArguments.result;
   // `failures` grows with each `read`. So far, it has only those of the module and the arguments.
   const [argumentFailure] = failures;
   // An argument also fails if it holds a whole entry of `hostvars` in which a variable is undefined.
   const hostvarsFault = findFailingEntry(job, wholeEntries);
-  const ofKeywords = engine.observe(() => readKeywords(step, read));
+
+  const observedKeywords = engine.observe(() => readKeywords(step, read));
   // If the first failure has only come up now, it is that of a keyword. `findFailingKeyword` then finds out which.
   const hasFailingKeyword = argumentFailure === undefined && failures.length > 0;
   const keywords = new Map([
-    ...ofKeywords.result,
+    ...observedKeywords.result,
     ...readAnsibleVariables({ step, host: job.host }, read, engine.isCompared),
   ]);
   const notify = keywords.get('notify');
   const notifies = (notify ? listLeaves(notify) : []).map((leaf) => nameOf(leaf)).filter(Boolean);
+
   const files = writesFiles(step)
     ? listWrites({ ...job, ...pass, args, keywords, notifies, isPrivate: isPrivate(keywords) })
     : [];
@@ -85,9 +91,10 @@ function evaluateCall(job: CallJob, pass: CallPass): ArgumentProblems & { readon
   const unset = job.scopes.unsetAt(step);
   // What the call depends on through the files that it names, such as the text of a script.
   const inputs = listNamedInputs(job, scope, module, args);
-  // `excused` has the undefined names and keys that were left open in the result, so that the evaluation could go on.
+
+  // The undefined names in the arguments and files. `excused` has those that were left open instead of failing.
   const missingNames = [
-    ...keepUndefined(job, ofArguments.excused),
+    ...keepUndefined(job, observedArguments.excused),
     ...listMissingInFiles(files, unset),
   ];
   const argumentFault =
@@ -107,10 +114,10 @@ function evaluateCall(job: CallJob, pass: CallPass): ArgumentProblems & { readon
       unset,
       kind: 'call',
       used: job.sources.used,
-      notes: [...ofArguments.notes.keys()],
+      notes: [...observedArguments.notes.keys()],
     },
     inArguments: hasFailingKeyword ? findFailingKeyword(job, scope) : argumentFault,
-    lackedNames: [...missingNames, ...keepUndefined(job, ofKeywords.excused)],
+    lackedNames: [...missingNames, ...keepUndefined(job, observedKeywords.excused)],
   };
 }
 

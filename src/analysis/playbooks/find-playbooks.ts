@@ -18,7 +18,7 @@ import { decodeLeniently } from '../../base/source/decode.js';
 import { displayName, runFolder } from '../../base/source/display-name.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
-import { nowhere, type Source } from '../../base/source/source.js';
+import { nowhere } from '../../base/source/source.js';
 import { findHome, type AnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { maxEntries, type ProjectFiles, readSource } from './project-files.js';
 import { isNestedProject, walkProject } from './project-walk.js';
@@ -145,33 +145,18 @@ function searchFolders(
     const message = `the search for playbooks in \`${name}\` stopped after ${maxEntries} entries`;
     files.note('limit', name, nowhere, message);
   }
-  const walkedPaths = new Set(walk.files);
   const configFolder = findHome(files.all.config());
   const realConfigFolder = configFolder && system.realPath(configFolder);
-  // `site.yml.sample` counts only if there is no `site.yml`.
-  const candidates = walk.files.filter(
-    (path) =>
-      (/\.ya?ml(?:\.sample)?$/.test(path) || isUnenteredFolder(system, path)) &&
-      !(path.endsWith('.sample') && walkedPaths.has(path.slice(0, -'.sample'.length))) &&
-      !otherFiles.has(path),
-  );
+  const candidates = listCandidates(system, walk.files).filter((path) => !otherFiles.has(path));
   const withHosts = new Set(candidates.filter((path) => mayBePlaybook(files.all, path)));
-  // A playbook without `hosts` needs less evidence in these folders than elsewhere.
   const playbookFolders = new Set([
     realConfigFolder ?? root,
     ...[...withHosts].map((path) => dirname(path)),
   ]);
-  const isPlaybookWithoutHosts = (path: string): boolean => {
-    const source = readSource(files.all, path);
-    if (source === undefined || !hasPlaySections(source.text)) return false;
-    if (!playbookFolders.has(dirname(path)))
-      return isLonePlaybook({ files, openFolder }, root, source);
-    const content = files.parseIf(path).root;
-    // A file that cannot be parsed counts, so that its error is reported.
-    return content === undefined || isEvidentPlaybook({ files, openFolder }, content);
-  };
   const playbooks = candidates.filter(
-    (path) => withHosts.has(path) || isPlaybookWithoutHosts(path),
+    (path) =>
+      withHosts.has(path) ||
+      isPlaybookWithoutHosts({ files, openFolder }, root, path, playbookFolders),
   );
   const configFolderInProject =
     realConfigFolder && isWithin(root, realConfigFolder) ? realConfigFolder : undefined;
@@ -180,16 +165,35 @@ function searchFolders(
   return playbooks.filter((path) => !isOfOtherProject(path));
 }
 
+/** The YAML files among the walked paths. `site.yml.sample` counts only if there is no `site.yml`. */
+function listCandidates(system: System, paths: readonly string[]): readonly string[] {
+  const walkedPaths = new Set(paths);
+  return paths.filter(
+    (path) =>
+      (/\.ya?ml(?:\.sample)?$/.test(path) || isUnenteredFolder(system, path)) &&
+      !(path.endsWith('.sample') && walkedPaths.has(path.slice(0, -'.sample'.length))),
+  );
+}
+
 /**
- * Whether a file in a folder without playbooks is a playbook whose `hosts` is misspelled. Files of variables and files
- * to copy never are.
+ * Whether a file is a playbook that lacks `hosts` by mistake. `playbookFolders` are the folders of the other playbooks
+ * and of `ansible.cfg`.
  */
-function isLonePlaybook(
+function isPlaybookWithoutHosts(
   finder: Pick<Project, 'files' | 'openFolder'>,
   root: string,
-  source: Source,
+  path: string,
+  playbookFolders: ReadonlySet<string>,
 ): boolean {
   const { files } = finder;
+  const source = readSource(files.all, path);
+  if (source === undefined || !hasPlaySections(source.text)) return false;
+  if (playbookFolders.has(dirname(path))) {
+    const content = files.parseIf(path).root;
+    // A file that cannot be parsed counts, so that its error is reported.
+    return content === undefined || isEvidentPlaybook(finder, content);
+  }
+  // Elsewhere only a misspelled `hosts` is evidence, and never in a file of variables or in a file to copy.
   if (liesIn({ files, root }, source.path, ...dataFolders)) return false;
   const content = parseQuietly(files.all, source);
   return content !== undefined && hasPlayWithMisspelledHosts(finder, content);

@@ -55,13 +55,14 @@ export function locate(place: SearchStart, subfolder: string, name: string): Loc
   // `{{ role_path }}` and the like become their folders, and any other template becomes a wildcard.
   const path = replaceTemplates(name, (code) => folderVariables.get(code) ?? wildcard);
   // Ansible also searches the roles that call this role, except for files of tasks.
-  const callers = /^(?:tasks|handlers)$/.test(subfolder) ? [] : listCallers(place);
+  const callers = isForTasks(subfolder) ? [] : listCallers(place);
   const bases = listBases(place, subfolder, path, callers);
   if (!path.includes(wildcard)) {
     const base = bases.find((parent) => project.files.exists(resolve(parent, path)));
     return { paths: base === undefined ? [] : [resolve(base, path)], isTemplated: false };
   }
-  // A name without fixed text would fit every file, so it is tried only in subfolders such as `vars/`.
+
+  // A name without fixed text, such as `{{ os }}.yml`, would fit every file. It is tried only in the subfolders.
   const searchedBases = bases.filter(
     (base) => !lacksFixedName(path) || basename(base) === subfolder,
   );
@@ -74,7 +75,7 @@ export function locate(place: SearchStart, subfolder: string, name: string): Loc
     for (const base of [...bases, project.root, ...project.inventoryFolders])
       fitting.push(expandPattern(project.files, base, path.slice(2)));
   const { paths, isCut } = joinLocated(fitting);
-  // A file of the role hides the one with the same name in a role that calls it.
+  // If the role `app` calls this role `db`, then `db/vars/a.yml` hides `app/vars/a.yml`.
   const isShadowed = (candidate: string): boolean =>
     role !== undefined &&
     callers.some(
@@ -84,6 +85,10 @@ export function locate(place: SearchStart, subfolder: string, name: string): Loc
   const isCandidate = (candidate: string): boolean =>
     !isShadowed(candidate) && !(subfolder === 'vars' && holdsTasks(project, candidate));
   return { paths: paths.filter(isCandidate), isTemplated: true, isCut };
+}
+
+function isForTasks(subfolder: string): boolean {
+  return subfolder === 'tasks' || subfolder === 'handlers';
 }
 
 /**
@@ -133,7 +138,7 @@ function listInWorkingFolder(
   { project, folder, role }: SearchStart,
   subfolder: string,
 ): readonly string[] {
-  if (role === undefined || (subfolder !== 'tasks' && subfolder !== 'handlers')) return [];
+  if (role === undefined || !isForTasks(subfolder)) return [];
   return [join(project.files.realPath(folder.config.start), subfolder)];
 }
 

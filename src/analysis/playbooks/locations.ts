@@ -129,18 +129,20 @@ export function findRole(files: ProjectFiles, name: string, search: RoleSearch):
   // include is looked up later, and sees the default after all plays are loaded (`atEnd`).
   const defaultCollection = isIncluded === true ? folder.run?.atEnd : folder.run?.atLoad;
   const isRole = (path: string): boolean => files.listNames(path).length > 0;
-  // Captures the collection `acme.web` and the role `proxy` in `acme.web.proxy`.
-  const qualified = /^(\w+\.\w+)\.([\w.]+)$/.exec(name);
-  const findIn = (collections: readonly string[]): Role | undefined => {
+  // `acme.web.proxy` names the collection `acme.web`, and the role `proxy` in it.
+  const [, namedCollection, shortName = name] = /^(\w+\.\w+)\.([\w.]+)$/.exec(name) ?? [];
+  const findInCollections = (collections: readonly string[]): Role | undefined => {
     for (const collection of collections) {
       const home = findCollection(system, folder, collection);
-      const path = home && join(home, 'roles', ...(qualified?.[2] ?? name).split('.'));
+      const path = home && join(home, 'roles', ...shortName.split('.'));
       if (path !== undefined && isRole(path)) return { name, path, collection, defaultCollection };
     }
     return undefined;
   };
   // Collections come first: the one that the name gives, or for a short name those that the play or role searches.
-  const inCollection = findIn(qualified === null ? listSearched(search) : [qualified[1] ?? '']);
+  const inCollection = findInCollections(
+    namedCollection === undefined ? listSearched(search) : [namedCollection],
+  );
   if (inCollection !== undefined) return inCollection;
   // Then the folders of roles, and last those of the depending role, the playbook and the working directory.
   const lastResorts = [...(parent ? [dirname(parent.path)] : []), folder.path, folder.config.start];
@@ -155,7 +157,7 @@ export function findRole(files: ProjectFiles, name: string, search: RoleSearch):
   }
   // A playbook in the source folder of a collection may name its roles, which Ansible finds once that is installed.
   const sources = /^\w+$/.test(name) ? [...listSourceCollections(system, folder)] : [];
-  return findIn(
+  return findInCollections(
     sources.flatMap(([collection, home]) => (isWithin(home, folder.path) ? collection : [])),
   );
 }

@@ -99,41 +99,43 @@ function importReader(
   const importing = new Set<string>();
   const follow = importFollower(files, importing);
   const read = (path: string, importVars: readonly MapNode[], run: RunCollections): ReadPlays => {
-    const varsKey = importVars.map(keyOfSpan);
     const ofFolder = memo(cache, folderOf(path, run), () => new Map<string, ReadPlays>());
-    return memo(ofFolder, [system.realPath(path), ...varsKey].join('\n'), () => {
-      importing.add(system.realPath(path));
+    const realPath = system.realPath(path);
+    return memo(ofFolder, [realPath, ...importVars.map(keyOfSpan)].join('\n'), () => {
+      importing.add(realPath);
+      // Each import may change the default collection, also for the plays after it.
       let defaultCollection = run.atLoad;
       const paths = new Set([path]);
-      const plays = listEntries(files, path).flatMap((node): readonly ImportedPlay[] => {
+      const plays: ImportedPlay[] = [];
+      for (const node of listEntries(files, path)) {
         const folder = folderOf(path, { ...run, atLoad: defaultCollection });
-        const importEntry = node.entries.find(
-          (entry) => shortPluginName(entry.key) === 'import_playbook',
-        );
-        const name = stringAt(node, 'name');
-        if (importEntry === undefined)
-          return nodeAt(node, 'hosts') === undefined
-            ? []
-            : [{ play: { name, node, folder, importVars }, imports: [] }];
+        const target = findImportTarget(node);
+        if (target === undefined) {
+          const play = { name: stringAt(node, 'name'), node, folder, importVars };
+          if (nodeAt(node, 'hosts')) plays.push({ play, imports: [] });
+          continue;
+        }
         const vars = [...mapsOf(nodeAt(node, 'vars')), ...importVars];
-        const importedPath = follow(importEntry.value, folder, vars);
-        if (importedPath === undefined) return [];
-        // A playbook of a collection makes that collection the default, also for the plays after the import.
+        const importedPath = follow(target, folder, vars);
+        if (importedPath === undefined) continue;
         const atLoad = findCollectionAround(system, folder, importedPath) ?? defaultCollection;
         const imported = read(importedPath, vars, { ...run, atLoad });
         defaultCollection = imported.defaultCollection;
         for (const innerPath of imported.paths) paths.add(innerPath);
         const keywords = keywordsOf(node);
-        return imported.plays.map(({ play, imports }) => ({
-          play,
-          imports: [...keywords, ...imports],
-        }));
-      });
-      importing.delete(system.realPath(path));
+        for (const { play, imports } of imported.plays)
+          plays.push({ play, imports: [...keywords, ...imports] });
+      }
+      importing.delete(realPath);
       return { paths, plays: limitRepeats(files, plays), defaultCollection };
     });
   };
   return read;
+}
+
+/** The value of `import_playbook`. Undefined for an entry that is a play. */
+function findImportTarget({ entries }: MapNode): Node | undefined {
+  return entries.find(({ key }) => shortPluginName(key) === 'import_playbook')?.value;
 }
 
 /** The plays and imports of a file. Nobody knows where a play without `hosts` was meant to run, so it is a gap. */

@@ -124,7 +124,7 @@ export function createTemplateRunner(
   const { parse } = createTemplateReader(parsed);
   const forValues = takesVisible ? forVisibleValues : forNames;
   const open = (lookups: Lookups): Variables => {
-    const evaluate = (node: Node, tolerance: Tolerance, attempt: Attempt): Value => {
+    const evaluateNode = (node: Node, tolerance: Tolerance, attempt: Attempt): Value => {
       if (node.kind === 'unknown') return unknownValue('result', node);
       return containsTemplate(node)
         ? evaluateForEachOption(run, lookups, { span: node, tolerance, attempt })
@@ -141,25 +141,20 @@ export function createTemplateRunner(
       ...lookups,
       // `['']` is the path that would name the value in a cycle of variables. This value is no variable, and has none.
       evaluate: (node) =>
-        evaluate(node, takesVisible ? forVisibleNames : forNames, (job) =>
+        evaluateNode(node, takesVisible ? forVisibleNames : forNames, (job) =>
           toValue(job, job.evaluator.evaluate(job.scope, node, [''])),
         ),
-      compute: (node) => evaluate(node, forValues, computeParts),
+      compute: (node) => evaluateNode(node, forValues, computeParts),
       computeItems(plugin, span) {
         // A filter that the evaluator lacks, as in `services | own_filter`, makes the items unknown in any case.
         // Finding it first spares evaluating its operand, which may be large.
         const lacking = span.kind === 'string' ? findLackingFilter(parse(span.value)) : undefined;
         if (lacking !== undefined) return unknownValue('unsupported', span, lacking);
-        const question = {
+        return evaluateLoop(run, lookups, {
           span,
           tolerance: forValues,
-          attempt: (job: Job) => computeItems(job, plugin),
-        };
-        // A loop does not see the variables that keywords such as `remote_user` give.
-        const loopLookups = { ...lookups, readFromKeyword: undefined };
-        const value = evaluateForEachOption(run, loopLookups, question);
-        // The caller needs a single list. If there are several, the variables with options count as unknown instead.
-        return value.kind === 'several' ? run(openChoices(loopLookups, false), question) : value;
+          attempt: (job) => computeItems(job, plugin),
+        });
       },
       decide: (condition, ignoresErrors) =>
         verdictOf(
@@ -194,8 +189,8 @@ function evaluateForEachOption(
   do {
     if (results.length === maxOptions) return unknownValue('limit', question.span);
     const result = run(choices, question);
-    // The known parts of this result may hold only for the current options. So it is evaluated once more, with each
-    // variable that has options as unknown.
+    // An unknown result may have known `parts`, but these may hold only for the current options. It is then evaluated
+    // again: with `false`, `openChoices` makes each variable that has options unknown.
     if (result.kind === 'unknown')
       return result.parts && choices.hasOptions()
         ? run(openChoices(lookups, false), question)
@@ -205,6 +200,18 @@ function evaluateForEachOption(
   return oneOf(results, question.span);
 }
 
+/**
+ * Evaluates the items of a loop. The caller needs a single list. If there are several, the variables with options count
+ * as unknown instead.
+ */
+function evaluateLoop(run: NestedEvaluators['run'], lookups: Lookups, question: Question): Value {
+  // A loop does not see the variables that keywords such as `remote_user` give.
+  const loopLookups = { ...lookups, readFromKeyword: undefined };
+  const value = evaluateForEachOption(run, loopLookups, question);
+  return value.kind === 'several' ? run(openChoices(loopLookups, false), question) : value;
+}
+
+/** The value of an evaluation, which is unknown unless the tolerance of its question accepts it. */
 function toValue({ findUnknown }: Job, result: Evaluation): Value {
   return findUnknown(result) ?? knownValue(result.kind === 'value' ? result.value : undefined);
 }

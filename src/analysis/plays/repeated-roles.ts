@@ -6,10 +6,14 @@
  *       - {role: common, when: is_web}
  *       - {role: app}    # depends on `common`, which runs here for the hosts that skipped it above
  *
- * `createRepeatTest` gives one `Verdict` for all hosts: `yes`, `no` or `may`. After `may`, `unlessEntered` and
- * `unlessRun` add a condition to the `Scope` of the role, which is what its tasks inherit. The function `enters` of
- * that condition decides for each host. It gives undefined for a host that skips the role, and otherwise the *doubts*:
- * the conditions that only a run decides. A role is represented by its start, a `Step` in the run of the play.
+ * `createRepeatTest` first answers for all hosts together: `yes`, `no` or `may`. After `may`, the tasks of the role get
+ * a condition that decides for each host, from what was recorded at the earlier entries. There are two such records:
+ *
+ *     noteRun, unlessRun            which hosts have run a task of the role; this evaluates its tasks
+ *     noteEntry, unlessEntered      which hosts have got to the role; this is cheaper
+ *
+ * The condition is a function `enters`. It gives undefined for a host that skips the role, and otherwise the *doubts*:
+ * the conditions that only a run decides. A `Step` is a task or the start of a role, in the run of a play.
  */
 import { oncePerObject } from '../../base/data/memo.js';
 import type { ByHost } from './by-host.js';
@@ -23,8 +27,10 @@ import {
 } from './conditions.js';
 import { findDoubtsIn, mapIterations } from './loops.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
+import type { Node } from '../../formats/yaml/node.js';
 import { flagOf } from '../playbooks/fields.js';
 import type { RoleUse } from '../playbooks/model.js';
+import type { TextTest } from '../playbooks/project-files.js';
 import { describeEntry } from '../playbooks/role-entries.js';
 import { findRoleFiles } from '../playbooks/roles.js';
 import { linksOf } from '../playbooks/scopes.js';
@@ -69,12 +75,21 @@ export function createRepeatTest(): RepeatTest {
   };
 }
 
-export function allowsDuplicates({ run }: Step, { role }: RoleUse): boolean {
-  const { files } = run.project;
-  const [path] = findRoleFiles(files, role, 'meta');
-  if (!path) return false;
-  const meta = files.parseIf(path, (text) => text.includes('allow_duplicates')).root;
+export function allowsDuplicates(parent: Step, use: RoleUse): boolean {
+  const meta = parseMain(parent, use, 'meta', (text) => text.includes('allow_duplicates'));
   return flagOf(nodeAt(meta, 'allow_duplicates')) === true;
+}
+
+/** The content of a role's `meta/main.yml` or `tasks/main.yml`. Undefined if its text fails the test `isWanted`. */
+function parseMain(
+  { run }: Step,
+  { role }: RoleUse,
+  part: 'meta' | 'tasks',
+  isWanted?: TextTest,
+): Node | undefined {
+  const { files } = run.project;
+  const [path] = findRoleFiles(files, role, part);
+  return path === undefined ? undefined : files.parseIf(path, isWanted).root;
 }
 
 /**
@@ -82,55 +97,32 @@ export function allowsDuplicates({ run }: Step, { role }: RoleUse): boolean {
  * its tasks has run. A role that imports others never counts, since the imported roles run again in any case.
  */
 function countsAsRun(parent: Step, use: RoleUse): boolean {
-  const { files } = parent.run.project;
-  const [path] = findRoleFiles(files, use.role, 'tasks');
-  const root = path === undefined ? undefined : files.parseIf(path).root;
+  const root = parseMain(parent, use, 'tasks');
   const tasks = root ? readTasks(root) : [];
-  const alwaysRuns = (task: Task): boolean =>
+  return !importsRoles(parent, use) && (tasks.length === 0 || tasks.some(alwaysRuns));
+}
+
+/** The keywords with which a host may skip a task. */
+const skippingKeyword = /^(?:when|tags|loop|with_.*|run_once)$/;
+
+function alwaysRuns(task: Task): boolean {
+  return (
     !isInclude(task) &&
     task.action !== 'meta' &&
     [...task.blocks, task.node].every(({ entries }) =>
-      entries.every(({ key }) => !/^(?:when|tags|loop|with_.*|run_once)$/.test(key)),
-    );
-
-  return !importsRoles(parent, use) && (tasks.length === 0 || tasks.some(alwaysRuns));
+      entries.every(({ key }) => !skippingKeyword.test(key)),
+    )
+  );
 }
 
 function importsRoles({ run, play }: Step, use: RoleUse): boolean {
   return linksOf(run.project, play, use).calls.some(({ isStatic }) => isStatic);
 }
 
-/**
- * Maps the start of each repeated role to the scope of its tasks, or to undefined if no host runs them again.
- * Like the two maps below, it exists once for each run of a play.
- */
-const repeats = oncePerObject((_run: PlayRun) => new Map<Step, Scope | undefined>());
-
-/** Records a repeated role for `listSkippedRoles`. */
-export function noteRepeat(role: Step, scope: Scope | undefined): void {
-  repeats(role.run).set(role, scope);
-}
-
-/** The starts of the roles with tasks that a host gets to, and skips because it has run them. */
-export function listSkippedRoles(run: PlayRun, host: string): readonly Step[] {
-  const { files } = run.project;
-  return [...repeats(run)].flatMap(([role, scope]) =>
-    role.use !== undefined &&
-    findRoleFiles(files, role.use.role, 'tasks', role.use.args).length > 0 &&
-    mayReach(role, host) &&
-    (scope === undefined || !mayReach({ scope }, host))
-      ? role
-      : [],
-  );
-}
-
 /** For each entry of a role, whether a host has certainly got to it so far in a play. */
 const earlierEntries = oncePerObject((_run: PlayRun) => new Map<string, ByHost<boolean>>());
 
-/**
- * Records the start of a role that has no condition but the includes around it, for `unlessEntered`. This is the cheap
- * alternative to `noteRun`, since it evaluates none of the role's tasks.
- */
+/** Records which hosts get to `step`, the start of a role that has no condition but the includes around it. */
 export function noteEntry(step: Step, use: RoleUse): void {
   const entries = earlierEntries(step.run);
   const key = describeEntry(use);
@@ -159,25 +151,33 @@ const earlierRuns = oncePerObject((_run: PlayRun) => new Map<string, ByHost<Verd
  */
 export function noteRun(role: Step, use: RoleUse): void {
   const { run } = role;
-  const before = earlierRuns(run).get(describeEntry(use));
+  const runs = earlierRuns(run);
+  const key = describeEntry(use);
+  const before = runs.get(key);
+  // Imports and `meta` tasks do not mark a role as run.
   const isOwnTask = (step: Step): step is TaskStep =>
     step.task !== undefined && step.use === use && !/^(?:import_|meta$)/.test(step.task.action);
   const hasRun = (host: string): Verdict => {
     let verdict = before?.(host) ?? 'no';
     if (verdict === 'yes') return verdict;
     for (const step of listStepsWithin(role).filter(isOwnTask)) {
-      const runs = holdsForAny(
-        mapIterations(step, host, (_variables, iteration) =>
-          toVerdict(findDoubtsIn(step, host, iteration)),
-        ),
-      );
+      const runsTask = runsInAnyIteration(step, host);
       // With `run_once`, another host may be the one that runs the task.
-      if (runs === 'yes' && !hasFlag(step, 'run_once')) return runs;
-      if (runs !== 'no') verdict = 'may';
+      if (runsTask === 'yes' && !hasFlag(step, 'run_once')) return runsTask;
+      if (runsTask !== 'no') verdict = 'may';
     }
     return verdict;
   };
-  earlierRuns(run).set(describeEntry(use), run.interpreter.sharing.share(hasRun));
+  runs.set(key, run.interpreter.sharing.share(hasRun));
+}
+
+/** Whether a host runs a task, or if that has a loop, runs it for at least one item. */
+function runsInAnyIteration(step: TaskStep, host: string): Verdict {
+  return holdsForAny(
+    mapIterations(step, host, (_variables, iteration) =>
+      toVerdict(findDoubtsIn(step, host, iteration)),
+    ),
+  );
 }
 
 /** The scope of a role that a host skips if it has run one of its tasks before. */
@@ -191,9 +191,30 @@ export function unlessRun(parent: Step, outer: Scope, use: RoleUse): Scope {
     !importsRoles(parent, use) && !skipTags.some((tag) => tag === 'always' || tag === 'tagged');
   const enters = (host: string): Doubts => {
     if (hasRun(host) === 'no') return noDoubts;
-    // If the host only may skip the role, the doubt is this new condition itself.
+    // If the host only may skip the role, the doubt is this new condition itself: the last one of the `scope` below.
     return hasRun(host) === 'yes' && isMarkedAsRun ? undefined : scope.conditions.slice(-1);
   };
   const scope = withCondition(outer, { enters, reason: 'repeated role' });
   return scope;
+}
+
+/** Maps the start of each repeated role to the scope of its tasks, or to undefined if no host runs them again. */
+const repeats = oncePerObject((_run: PlayRun) => new Map<Step, Scope | undefined>());
+
+/** Records a repeated role for `listSkippedRoles`. */
+export function noteRepeat(role: Step, scope: Scope | undefined): void {
+  repeats(role.run).set(role, scope);
+}
+
+/** The starts of the roles with tasks that a host gets to, and skips because it has run them. */
+export function listSkippedRoles(run: PlayRun, host: string): readonly Step[] {
+  const { files } = run.project;
+  return [...repeats(run)].flatMap(([role, scope]) =>
+    role.use !== undefined &&
+    findRoleFiles(files, role.use.role, 'tasks', role.use.args).length > 0 &&
+    mayReach(role, host) &&
+    (scope === undefined || !mayReach({ scope }, host))
+      ? role
+      : [],
+  );
 }

@@ -70,8 +70,9 @@ export function planForAnyHost(interpreter: Interpreter, play: Play): PlannedPla
 const maxStepsInAll = 300_000;
 
 /**
- * Plans plays that run one after the other. `open` finds the hosts of a play, for which only the earlier plays that may
- * change groups must have run. `runUpTo` runs the plays in their order, each once, and opens each first.
+ * Plans plays that run one after the other. A play is first *opened*, which finds its hosts, and then run. `open` and
+ * `runUpTo` call each other, but opening a play only ever runs earlier plays. If only the second of four plays has a
+ * `group_by`, opening the fourth runs the first two, and running the fourth then runs the third too.
  */
 function planRun(interpreter: Interpreter, entries: readonly Entry[]): readonly PlannedPlay[] {
   const state = createState();
@@ -80,8 +81,8 @@ function planRun(interpreter: Interpreter, entries: readonly Entry[]): readonly 
   const memberships: ByHost<Membership>[] = [];
   const membershipAt = (index: number): ByHost<Membership> => memberships[index] ?? beforeAnyJoin;
   // For each play, the index of the last earlier play that must have run before its hosts are known, or -1. That is one
-  // which may change groups, or which has run anyway. `open` extends this list up to its own play. If only the second
-  // of four plays has a `group_by`, the list becomes [-1, -1, 1, 1]: to open the fourth play runs only the first two.
+  // which may change groups, or which has run anyway. `open` extends this list up to its own play. In the example, it
+  // becomes [-1, -1, 1, 1].
   const lastNeeded = [-1];
   const open = (entry: Entry, index: number): Step => {
     for (let earlier = lastNeeded.length - 1; earlier < index; earlier++) {
@@ -98,18 +99,9 @@ function planRun(interpreter: Interpreter, entries: readonly Entry[]): readonly 
     while (runs.length <= last) {
       // All earlier plays have run, so this `open` runs none.
       const start = itemAt(planned, runs.length).open();
-      const { run, node } = start;
-      // Beyond the limit, a play gets only a start, an end, and a gap, which is a note that it was not followed.
-      if (stepCount >= maxStepsInAll) {
-        const gap = interpreter.project.files.note(
-          'limit',
-          'steps',
-          node,
-          'a playbook has too many tasks to follow',
-        );
-        noteGap(start, gap, () => true);
-        run.steps.push(start, { ...start, kind: 'end' });
-      } else if (hasHosts(run)) runPlay(start);
+      const { run } = start;
+      if (stepCount >= maxStepsInAll) skipForLimit(start);
+      else if (hasHosts(run)) runPlay(start);
       stepCount += run.steps.length;
       memberships.push(membershipAfter(run, membershipAt(runs.length - 1)));
       // If another playbook has run the same plays up to here, this run points to that one, so that results can be
@@ -136,6 +128,19 @@ function planRun(interpreter: Interpreter, entries: readonly Entry[]): readonly 
     },
   }));
   return planned;
+}
+
+/** Gives a play only a start, an end, and a *gap*: the note, here for all hosts, that it was not followed. */
+function skipForLimit(start: Step): void {
+  const { run, node } = start;
+  const gap = run.project.files.note(
+    'limit',
+    'steps',
+    node,
+    'a playbook has too many tasks to follow',
+  );
+  noteGap(start, gap, () => true);
+  run.steps.push(start, { ...start, kind: 'end' });
 }
 
 function hasHosts(run: PlayRun): boolean {

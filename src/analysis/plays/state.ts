@@ -9,7 +9,7 @@
  *     - debug: {var: port}        # may see it
  *
  * A *step* is a task at one place of a run, and its `time` is its position there. The record of a step such as this
- * `set_fact` is a *write*. The main function is `visitChanges`.
+ * `set_fact` is a *write*.
  */
 import { countBefore, itemAt } from '../../base/data/arrays.js';
 import { memo } from '../../base/data/memo.js';
@@ -27,72 +27,6 @@ import type {
   GapWrite,
   Step,
 } from './trace.js';
-
-export function createState(): State {
-  return {
-    facts: createLog(),
-    loaded: createLog(),
-    unread: [],
-    loadedAsFacts: new Set(),
-    added: createLog(),
-    joins: [],
-    runs: [],
-    counts: { all: 0, shared: 0 },
-  };
-}
-
-/** A log keeps the writes of one kind, with a list for each variable that is written or asked about. */
-function createLog<Change>(): Log<Change> {
-  const namesByWrite = new Map<Write<Change>, readonly string[] | NameTest>();
-  // The writes that may set names which are not written down. `listFor` adds those that fit a name to its list, and
-  // `checked` counts how many of them it has tried.
-  const unnamed: { readonly write: Write<Change>; readonly fits: NameTest }[] = [];
-  const byName = new Map<string, { readonly writes: Write<Change>[]; checked: number }>();
-  const listFor = (name: string): Write<Change>[] => {
-    const list = memo(byName, name, () => ({ writes: [], checked: 0 }));
-    for (; list.checked < unnamed.length; list.checked++) {
-      const { write, fits } = itemAt(unnamed, list.checked);
-      if (fits(name)) list.writes.push(write);
-    }
-    return list.writes;
-  };
-  // The answers about several names hold until the next write.
-  const cachedAnswers = new Map<unknown, readonly Write<Change>[]>();
-  return {
-    namesOf: (write) => namesByWrite.get(write),
-    append(write, names) {
-      namesByWrite.set(write, names);
-      cachedAnswers.clear();
-      if (typeof names === 'function') unnamed.push({ write, fits: names });
-      else if (names.some(isTemplated)) {
-        const patterns = names.map(toPattern);
-        unnamed.push({
-          write,
-          fits: (name) => patterns.some((pattern) => fitsPattern(pattern, name)),
-        });
-      } else for (const name of new Set(names)) listFor(name).push(write);
-    },
-    find(names) {
-      if (names?.length === 1) return listFor(names[0] ?? '');
-      return memo(cachedAnswers, names, () =>
-        [...new Set(names?.flatMap(listFor) ?? namesByWrite.keys())].sort(
-          (a, b) => a.step.time - b.step.time,
-        ),
-      );
-    },
-  };
-}
-
-/** How many of the writes come before a time. */
-export function countWrites(writes: readonly Write<unknown>[], until: number): number {
-  return countBefore(writes, ({ step }) => step.time < until);
-}
-
-/** The one among the writes that a step has made, if there is one. */
-export function findWriteOf<T>(step: Step, writes: readonly Write<T>[]): Write<T> | undefined {
-  const write = writes[countWrites(writes, step.time)];
-  return write?.step === step ? write : undefined;
-}
 
 /** Gets a change, and whether it has certainly happened. It returns true if it needs no earlier one. */
 type Visit<Change> = (change: Change, isCertain: boolean) => boolean;
@@ -174,7 +108,8 @@ export function listOutOfOrder(conditions: readonly Condition[]): readonly Stret
 /**
  * Whether a change has happened for the step that reads it. `doubts` are the conditions of the change that only a run
  * decides. A condition that the reader has too counts as true. If the change lies in another of the files that one
- * include may choose, it has not happened, unless another host or an earlier iteration may have chosen that file.
+ * include may choose, it has not happened. It still may have if an earlier iteration may have chosen that file, or if
+ * the write reaches other hosts than the one that runs it (`isShared`).
  */
 function judge(
   doubts: readonly Condition[],
@@ -190,16 +125,81 @@ function judge(
     if (ofReader === doubt && !isBeingTested) continue;
     // The files that one include may choose, such as `Debian.yml` and `RedHat.yml`, have conditions with one `stretch`.
     const isOtherBranch = doubt.stretch !== undefined && doubt.stretch === ofReader?.stretch;
-    // Another host may have chosen that file if the write `isShared`, and an earlier iteration if a stretch `repeats`.
-    if (
-      isOtherBranch &&
-      !isShared &&
-      !scope.conditions.some(({ stretch }) => stretch?.order === 'repeats')
-    )
-      return 'no';
+    if (isOtherBranch && !isShared && !scope.conditions.some(mayRepeat)) return 'no';
     verdict = 'may';
   }
   return verdict;
+}
+
+/** Whether a host may have run through a play or include before, as in a loop of unknown length. */
+function mayRepeat({ stretch }: Condition): boolean {
+  return stretch?.order === 'repeats';
+}
+
+export function createState(): State {
+  return {
+    facts: createLog(),
+    loaded: createLog(),
+    unread: [],
+    loadedAsFacts: new Set(),
+    added: createLog(),
+    joins: [],
+    runs: [],
+    counts: { all: 0, shared: 0 },
+  };
+}
+
+/** A log keeps the writes of one kind, with a list for each variable that is written or asked about. */
+function createLog<Change>(): Log<Change> {
+  const namesByWrite = new Map<Write<Change>, readonly string[] | NameTest>();
+  // The writes whose names are computed, such as `set_fact: {"{{ item }}_port": 80}`. `listFor('web_port')` adds those
+  // that fit to the list of that name, and `checked` counts how many of them it has tried for the name.
+  const computedWrites: { readonly write: Write<Change>; readonly fits: NameTest }[] = [];
+  const byName = new Map<string, { readonly writes: Write<Change>[]; checked: number }>();
+  const listFor = (name: string): Write<Change>[] => {
+    const list = memo(byName, name, () => ({ writes: [], checked: 0 }));
+    for (; list.checked < computedWrites.length; list.checked++) {
+      const { write, fits } = itemAt(computedWrites, list.checked);
+      if (fits(name)) list.writes.push(write);
+    }
+    return list.writes;
+  };
+  // The answers about several names hold until the next write.
+  const cachedAnswers = new Map<unknown, readonly Write<Change>[]>();
+  return {
+    namesOf: (write) => namesByWrite.get(write),
+    append(write, names) {
+      namesByWrite.set(write, names);
+      cachedAnswers.clear();
+      if (typeof names === 'function') computedWrites.push({ write, fits: names });
+      else if (names.some(isTemplated)) {
+        const patterns = names.map(toPattern);
+        computedWrites.push({
+          write,
+          fits: (name) => patterns.some((pattern) => fitsPattern(pattern, name)),
+        });
+      } else for (const name of new Set(names)) listFor(name).push(write);
+    },
+    find(names) {
+      if (names?.length === 1) return listFor(names[0] ?? '');
+      return memo(cachedAnswers, names, () =>
+        [...new Set(names?.flatMap(listFor) ?? namesByWrite.keys())].sort(
+          (a, b) => a.step.time - b.step.time,
+        ),
+      );
+    },
+  };
+}
+
+/** How many of the writes come before a time. */
+export function countWrites(writes: readonly Write<unknown>[], until: number): number {
+  return countBefore(writes, ({ step }) => step.time < until);
+}
+
+/** The one among the writes that a step has made, if there is one. */
+export function findWriteOf<T>(step: Step, writes: readonly Write<T>[]): Write<T> | undefined {
+  const write = writes[countWrites(writes, step.time)];
+  return write?.step === step ? write : undefined;
 }
 
 /** The roles and files that a play and the earlier ones could not read. */

@@ -8,9 +8,6 @@
  * The answer is a `Write`, whose `effects` give the changes for each host. A change has *doubts*, the conditions for it
  * that only a run decides. `ownDoubt` names no condition, and says only that the change may not happen. A *step* is a
  * task at one place in the run of a play.
- *
- * `sharing.share` caches a function of the host, so that hosts which are alike get one result. Such a function may look
- * at its host only through `sharing.ask`, or through other shared functions.
  */
 import { nodeOf } from '../playbooks/value.js';
 import { noHost } from './hosts.js';
@@ -19,7 +16,7 @@ import { memo } from '../../base/data/memo.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { stringAt, textOf } from '../playbooks/fields.js';
 import { isTemplated } from '../jinja/name-pattern.js';
-import type { ByHost } from './by-host.js';
+import type { ByHost, Sharing } from './by-host.js';
 import {
   findEntryDoubts,
   findKeyword,
@@ -36,12 +33,20 @@ import { followsUnevenFlush } from './uneven-flush.js';
 /** What a task does when it runs for a host. Equal changes should be one object. */
 export type Effects<Change> = ByHost<readonly Effect<Change>[]>;
 
+/**
+ * The caches that hosts share. `share` caches a function of the host, so that hosts which are alike get one result.
+ * Such a function may look at its host only through `ask`, or through other shared functions.
+ */
+function sharingOf(step: Step): Sharing {
+  return step.run.interpreter.sharing;
+}
+
 /** Makes the effects lazy and shared. They are not computed for a host that cannot get to the step. */
 export function shareEffects<Change extends object>(
   step: Step,
   compute: Effects<Change>,
 ): Effects<Change> {
-  const { share, numberOf } = step.run.interpreter.sharing;
+  const { share, numberOf } = sharingOf(step);
   // The second function gives a key, so that hosts with equal effects get the same list. `joinEffects` counts those.
   return share(
     (host) => (mayReach(step, host) ? compute(host) : []),
@@ -77,7 +82,7 @@ function toDelegatedWrite<Change>(
   guesses: readonly Change[],
   targetName: string | undefined,
 ): Write<Change> {
-  const { share, ask } = step.run.interpreter.sharing;
+  const { share, ask } = sharingOf(step);
   // If the name in `delegate_to` is not known, any host may be the target.
   const isTarget = (host: string): boolean =>
     targetName === undefined ||
@@ -97,7 +102,7 @@ function toDelegatedWrite<Change>(
 /** For `run_once`: every host of the play gets the changes of the host that runs the task. */
 function giveToWholePlay<Change>(step: Step, effects: Effects<Change>): Effects<Change> {
   const ofFirstHost = runOnce(step, effects);
-  return step.run.interpreter.sharing.share((host) => {
+  return sharingOf(step).share((host) => {
     // The first condition is the play. It gives undefined for a host that is not in it.
     const doubts = step.scope.conditions[0]?.enters?.(host);
     return doubts
@@ -127,7 +132,7 @@ export function listArriving(step: Step): readonly string[] {
  * known, a change is certain only if every host that may be the first would make it.
  */
 export function runOnce<Change>(step: Step, effects: Effects<Change>): Effects<Change> {
-  const { share, once } = step.run.interpreter.sharing;
+  const { share, once } = sharingOf(step);
   const firstHosts = once(() => findFirstHosts(step));
   const listChanges = joinEffects(step, effects, () => firstHosts().hosts);
   return share((host) => {
@@ -179,7 +184,7 @@ function joinEffects<Change>(
 ): () => readonly { readonly change: Change; readonly isAgreed: boolean }[] {
   // The conditions with `enters` are the play and the includes, which hold once a host has got to the step.
   const isOfEntry = ({ enters }: Condition): boolean => enters !== undefined;
-  return step.run.interpreter.sharing.once(() => {
+  return sharingOf(step).once(() => {
     const effectLists = new Set(listHosts().map(effects));
     // For each change, the distinct lists of effects in which it is certain.
     const certainIn = new Map<Change, Set<unknown>>();

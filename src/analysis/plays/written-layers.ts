@@ -70,8 +70,8 @@ export interface WrittenLayers {
 }
 
 /**
- * `installed` is the range of versions that the installed Ansible is in. With it, a source that applies only in some
- * versions certainly applies, or certainly does not.
+ * `installed` is the range of versions that the installed Ansible is in. A source that is `neverIn` that range is
+ * dropped, and one that is `onlyIn` it loses its condition.
  */
 export function openWrittenLayers(
   files: ProjectFiles,
@@ -80,12 +80,6 @@ export function openWrittenLayers(
 ): WrittenLayers {
   // The layers by the file or map of their source, and then by its kind, role and condition.
   const loaded = new Map<unknown, Map<string, readonly PlayLayer[]>>();
-  const toLayers = (source: VarsSource): readonly PlayLayer[] => {
-    const { kind, role: name, condition, result } = source;
-    const { maps, gap } = readMaps(files, source);
-    const layer = { kind, name, order: undefined, combines, condition, gap, result };
-    return maps.map((vars) => ({ ...layer, vars, isUnread: gap !== undefined }));
-  };
   const loadOne = (given: VarsSource, names: Names): readonly PlayLayer[] => {
     if (installed && given.neverIn === installed) return [];
     const source =
@@ -94,32 +88,69 @@ export function openWrittenLayers(
     // In the key, a line break stands for no condition, since an empty text is a condition too.
     const { kind, role = '', condition = '\n', from, gap } = source;
     const byKey = memo(loaded, gap ?? from, () => new Map<string, readonly PlayLayer[]>());
-    const layers = memo(byKey, `${kind} ${role} ${condition}`, () => toLayers(source));
+    const layers = memo(byKey, `${kind} ${role} ${condition}`, () =>
+      toLayers(files, source, combines),
+    );
     return layers.filter(({ vars, isUnread }) => isUnread === true || setsAny(vars, names));
   };
   const load: WrittenLayers['load'] = (sources, names) =>
     sources.flatMap((source) => loadOne(source, names));
   const stack: WrittenLayers['stack'] = (sources) => openStack(files, sources, load);
-  const stackCandidates: WrittenLayers['stackCandidates'] = (kind, paths) => {
-    const ofAllFiles = stack(paths.map((from) => ({ kind, from })));
-    const candidates = paths.flatMap((path) => files.readIf(path) ?? []);
-    if (!isCostly(candidates)) return ofAllFiles;
-    const span = startOf({ ...itemAt(candidates, 0), text: '' });
-    // The layer that says: the value is unknown, because finding it would exceed our limit.
-    const unknownLayer = {
-      ...plainLayer(kind, mapAt(span, [])),
-      result: unknownValue('limit', span),
-      condition: mayApply,
-    };
-    const giveUp = oncePerKey((name) => {
-      const filesWithName = candidates.filter(
-        (source) => listTopKeys(source)?.has(name) ?? source.text.includes(name),
-      );
-      return isCostly(filesWithName) ? unknownLayer : undefined;
-    });
-    return Object.assign(ofAllFiles, { paths, giveUp });
+  return {
+    combines,
+    load,
+    stack,
+    stackCandidates: (kind, paths) =>
+      withGiveUp(stack(paths.map((from) => ({ kind, from }))), files, kind, paths),
   };
-  return { combines, load, stack, stackCandidates };
+}
+
+/** Parses a source, and gives one layer for each of its maps. */
+function toLayers(
+  files: ProjectFiles,
+  source: VarsSource,
+  combines: WrittenLayers['combines'],
+): readonly PlayLayer[] {
+  const { kind, role: name, condition, result } = source;
+  const { maps, gap } = readMaps(files, source);
+  return maps.map((vars) => ({
+    kind,
+    name,
+    order: undefined,
+    combines,
+    condition,
+    gap,
+    result,
+    vars,
+    isUnread: gap !== undefined,
+  }));
+}
+
+/**
+ * Adds `giveUp` to the stack of the files at `paths`, if they are too large to parse them all. A variable that only a
+ * few of the files have can still be looked up, while one that they all have gets an unknown value.
+ */
+function withGiveUp(
+  stack: Stack,
+  files: ProjectFiles,
+  kind: VarsSource['kind'],
+  paths: readonly string[],
+): Stack {
+  const candidates = paths.flatMap((path) => files.readIf(path) ?? []);
+  if (!isCostly(candidates)) return stack;
+  const span = startOf({ ...itemAt(candidates, 0), text: '' });
+  const unknownLayer = {
+    ...plainLayer(kind, mapAt(span, [])),
+    result: unknownValue('limit', span),
+    condition: mayApply,
+  };
+  const giveUp = oncePerKey((name) => {
+    const filesWithName = candidates.filter(
+      (source) => listTopKeys(source)?.has(name) ?? source.text.includes(name),
+    );
+    return isCostly(filesWithName) ? unknownLayer : undefined;
+  });
+  return Object.assign(stack, { paths, giveUp });
 }
 
 /** A layer that belongs to no role, group or tag. */

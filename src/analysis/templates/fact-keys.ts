@@ -82,10 +82,12 @@ export type WrongKey =
  */
 export function explainWrongKey(key: string): WrongKey | undefined {
   const [head = '', ...below] = key.split('.');
+  // `lsb` and `ansible_lsb` both give `lsb`, and `local` gives `ansible_local`.
   const correctHead = keyOfFact(nameOfFact(head));
   if (below.length > 0 && mapKeys.has(correctHead))
     return { cause: 'dotted', path: [correctHead, ...below] };
   if (key === 'local') return { cause: 'local', path: [correctHead] };
+  // `isInHostvars` is true for the magic variables of a host, such as `inventory_hostname`, which get no prefix.
   const variable = isInHostvars(key) ? key : nameOfFact(key);
   if (settingNames.has(variable)) return { cause: 'connection', variable };
   if (isInHostvars(variable) || isSetByPlay(variable)) return { cause: 'magic', variable };

@@ -90,8 +90,7 @@ function findGroup(members: Members, reader: Reader, group: string): Raw | undef
     return exists ? deferred(stop) : stop();
   }
   if (!exists) {
-    if (members.isBeforePlays === true)
-      addNotes(reader.current(), [assumption(group, `no play creates the group \`${group}\``)]);
+    noteAbsence(members, reader, group, 'creates the group');
     return undefined;
   }
   const hosts = memo(cachesOf(inventory).lists, group, () => list(inventory.membersOf(group)));
@@ -118,8 +117,7 @@ export function createHostvars(
       if (controllerNames.has(host))
         stopFor('run-time', 'the implicit `localhost` only exists while a play runs');
       if (members.mayHaveMore('host')) stopFor('run-time', 'only a run has this host');
-      if (members.isBeforePlays === true)
-        addNotes(reader.current(), [assumption(host, `no play adds the host \`${host}\``)]);
+      noteAbsence(members, reader, host, 'adds the host');
       return undefined;
     },
     () => {
@@ -131,6 +129,12 @@ export function createHostvars(
     },
   );
   return { ...dict, listKnownValues: () => Array.from(members.read().hosts, variablesOf) };
+}
+
+/** If no play was followed, notes that the result assumes that no play creates this group or host. */
+function noteAbsence(members: Members, reader: Reader, name: string, action: string): void {
+  if (members.isBeforePlays === true)
+    addNotes(reader.current(), [assumption(name, `no play ${action} \`${name}\``)]);
 }
 
 /**

@@ -90,7 +90,7 @@ export function openVarsUse(
   const { system } = files;
   const project = openWholeProject(files, sources, playbooks, opened);
   const text = openProjectText(project);
-  const listOthers = findOtherInventories(project, sources, importedHosts, includedFiles);
+  const listOtherInventories = findOtherInventories(project, sources, importedHosts, includedFiles);
   // A play expects a name if it has it in `hosts`, or in a line such as `inventory_hostname == 'db1'` or
   // `'web' in group_names`.
   const findInPlays = nameFinder(() => [
@@ -101,8 +101,8 @@ export function openVarsUse(
   // The `group_by` and `add_host` tasks that create groups (for `group_vars`) or hosts (for `host_vars`).
   const listCreators = (kind: VarsFolder['kind']): readonly Created[] =>
     listCreated(project).filter((task) => `${task.kind}_vars` === kind);
-  // For `narrowTo`: all inventories, including those in `sources`.
-  const listAll = findOtherInventories(project, [], []);
+  // Without any sources to leave out, this search gives the inventories in `sources` too. `narrowTo` needs those.
+  const listAllInventories = findOtherInventories(project, [], []);
   const use: VarsUse = {
     project,
     text,
@@ -115,40 +115,47 @@ export function openVarsUse(
       );
     }),
     findReader: findFileReaders(project, text),
-    findCreator(kind, name, users) {
-      const tasks = listCreators(kind);
-      // A task whose pattern fits the name comes first. Otherwise an `isOpen` one, whose name has no fixed text, may
-      // create it.
-      const certain = tasks.find((task) => canCreate(task, name));
-      const isEarlier = (play: Play): boolean =>
-        users?.some((user) => runsBefore(project, play, user)) ?? true;
-      const task = certain ?? tasks.find(({ isOpen, play }) => isOpen && isEarlier(play));
-      return (
-        task && {
-          isCertain: task === certain,
-          reason: `the task at ${lineOf(task.span)} creates it`,
-        }
-      );
-    },
-    // A pattern has the fixed parts of a name, so one with a single part is a whole name.
+    findCreator: (kind, name, users) => findCreator(project, listCreators(kind), name, users),
+    // A pattern has the texts around the templates of a name, so one with a single part is a whole name.
     listCreatedNames: (kind) =>
       listCreators(kind)
         .flatMap(({ patterns }) => patterns)
         .flatMap((parts) => (parts.length === 1 ? parts : [])),
     findExpectation: (name) => findInPlays(name) ?? findProvisioner(name),
     findProvisioner,
-    findReplaced: (folder) => listOthers(folder).replaced,
-    findInOthers: (folder, name) => findProvider(listOthers(folder).others, folder, name),
+    findReplaced: (folder) => listOtherInventories(folder).replaced,
+    findInOthers: (folder, name) => findProvider(listOtherInventories(folder).others, folder, name),
     narrowTo: (source, included = []) => ({
       ...use,
       findInOthers(folder, name) {
         const ownPath = system.realPath(source);
-        const others = listAll(folder).others.filter((other) => other.source.path !== ownPath);
+        const others = listAllInventories(folder).others.filter(
+          (other) => other.source.path !== ownPath,
+        );
         return findProvider(withoutIncluded(system, others, ownPath, included), folder, name);
       },
     }),
   };
   return use;
+}
+
+/**
+ * Finds the task that may create a group or host. For the group `os_debian`, `key: os_{{ family }}` is a certain
+ * reason. A name without fixed text (`isOpen`) is an uncertain one, if its play runs before one of the `users`.
+ */
+function findCreator(
+  project: Project,
+  tasks: readonly Created[],
+  name: string,
+  users: readonly Play[] | undefined,
+): UseReason | undefined {
+  const certain = tasks.find((task) => canCreate(task, name));
+  const isEarlier = (play: Play): boolean =>
+    users?.some((user) => runsBefore(project, play, user)) ?? true;
+  const task = certain ?? tasks.find(({ isOpen, play }) => isOpen && isEarlier(play));
+  return (
+    task && { isCertain: task === certain, reason: `the task at ${lineOf(task.span)} creates it` }
+  );
 }
 
 /**

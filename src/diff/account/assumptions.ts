@@ -53,11 +53,17 @@ export function doubtOtherHosts(
   listedHosts: ReadonlySet<string>,
 ): readonly Doubt[] {
   const listsAllHosts = sides.new.inventory.listHosts().every((host) => listedHosts.has(host));
-  const namesByKind = [
-    ['unread-reader', listsAllHosts ? [] : listUnreadReaders(sides.new, edits)],
-    ['assumed-undefined', listAssumingTasks(sides, compared, listedHosts)],
-  ] as const;
-  return namesByKind.flatMap(([kind, list]) => [...new Set(list)].map((name) => ({ kind, name })));
+  return [
+    ...toDoubts('unread-reader', listsAllHosts ? [] : listUnreadReaders(sides.new, edits)),
+    ...toDoubts('assumed-undefined', listAssumingTasks(sides, compared, listedHosts)),
+  ];
+}
+
+function toDoubts(
+  kind: 'unread-reader' | 'assumed-undefined',
+  names: readonly string[],
+): readonly Doubt[] {
+  return [...new Set(names)].map((name) => ({ kind, name }));
 }
 
 /** The roles and the encrypted code that may read a changed value or group from any host. */
@@ -86,21 +92,22 @@ function listAssumingTasks(
   const ignoredHosts = new Set([otherHost, ...listedHosts, ...differences.map(({ host }) => host)]);
   // A *step* is a task at one place of a play. `reached` has what each evaluated step does on each host, its *calls*.
   // `touched` has the steps that are edited or use a changed file. An edit of the spelling alone does not count.
-  const places = mapBoth(reached, (byStep, key) =>
+  const tasksWithPlaces = mapBoth(reached, (byStep, key) =>
     [...byStep].flatMap(([step, byHost]) => {
       if (!touched.has(step) || findRespelled(compared).has(step)) return [];
-      const assumes = ([host, calls]: readonly [string, readonly Call[]]): boolean =>
+      // A host without calls skips the task.
+      const restsOnUndefined = ([host, calls]: readonly [string, readonly Call[]]): boolean =>
         !ignoredHosts.has(host) &&
         (calls.length === 0
           ? isAssumedSkipped(catalogs[key], step, host)
           : calls.some((call) => assumesUndefined(call, host)));
-      return [...byHost].some(assumes)
+      return [...byHost].some(restsOnUndefined)
         ? [[identifyTask(sides[key], step), lineOf(step.node)] as const]
         : [];
     }),
   );
-  // A task that both sides have is listed once, at its new place.
-  return [...new Map(concatBoth(places)).values()].sort(byCodePoint);
+  // `identifyTask` gives a task the same key on both sides, so the map lists it once, at its new place.
+  return [...new Map(concatBoth(tasksWithPlaces)).values()].sort(byCodePoint);
 }
 
 /**

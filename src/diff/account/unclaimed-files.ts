@@ -53,7 +53,7 @@ export function findClaims(
   const listUses = (file: ChangedFile): ReturnType<typeof findReaches> =>
     findReaches(sides, file, existsOn(sides.new, file.new) ? 'new' : 'old');
   const isUnreadSource = (file: ChangedFile): boolean =>
-    sides.old.unreadSources.includes(file.old) || sides.new.unreadSources.includes(file.new);
+    sideKeys.some((key) => sides[key].unreadSources.includes(file[key]));
   // A reachable file only may be used, and this keeps those that are. A source of the inventory that was not read, such
   // as a script, counts as used.
   const used = new Set(

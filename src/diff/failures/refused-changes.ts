@@ -70,54 +70,71 @@ export function listRefusedChanges(
     ...listPlaybooks(sides, key, catalog, suspects),
     ...(suspects.length === 0 ? [] : playbooks).flatMap((pair) => listIncludes(sides, key, pair)),
   ]);
-  const realPathOf = (side: SideKey, { span }: JudgedRefusal | Gap): string =>
-    realPathOn(sides[side], span.source.path);
-  // `identify` gives a file the same name on both sides, so that its refusals can be matched.
-  const locate = (key: SideKey, refusals: readonly JudgedRefusal[]): readonly Located[] =>
-    refusals.map((refusal) => ({ refusal, file: sides[key].identify(realPathOf(key, refusal)) }));
-  // A refusal that only the new side has breaks a loading. One that only the old side has was repaired.
-  const findings = (['new', 'old'] as const).flatMap((side) => {
-    const otherLoadings = groupedBy(loadings[otherOf(side)], ({ key }) => key);
-    return loadings[side].flatMap((loading): readonly Finding[] => {
-      const counterparts = otherLoadings.get(loading.key) ?? [];
-      const otherRefusals = unite(counterparts, ({ refusals }) => refusals);
-      // A refusal of the old side is reported as repaired, so the new side must have the same loading, with no refusal.
-      if (side === 'old' && (counterparts.length === 0 || otherRefusals.length > 0)) return [];
-      const unmatched = listUnmatched(
-        locate(side, loading.refusals),
-        locate(otherOf(side), otherRefusals),
-      );
-      // A refusal is not certain if it depends on a version of Ansible that is not known. Certain ones are preferred.
-      const isFurther = otherRefusals.some(({ isCertain }) => isCertain);
-      return splitBy(unmatched, ({ file }) => file).map((inFile) => {
-        const { refusal } = inFile.find((located) => located.refusal.isCertain) ?? inFile[0];
-        return { ...loading, side, refusal, isFurther, count: inFile.length };
-      });
+  const refused = mergeFindings([
+    ...listFindings(sides, loadings, 'new'),
+    ...listFindings(sides, loadings, 'old'),
+  ]);
+  const unread = listNewlyUnread(sides, edits);
+  const reportedPaths = new Set([
+    ...refused.map(({ side, refusal }) => realPathOf(sides[side], refusal)),
+    ...unread.map(({ gap }) => realPathOf(sides.new, gap)),
+  ]);
+  const files = edits.files.filter(
+    ({ paths }) => reportedPaths.has(paths.old) || reportedPaths.has(paths.new),
+  );
+  return { loadings: refused, unread, files };
+}
+
+/** The refusals that only `side` has. Those of the new side break a loading, and those of the old were repaired. */
+function listFindings(
+  sides: Both<PlaySide>,
+  loadings: Both<readonly Loading[]>,
+  side: SideKey,
+): readonly Finding[] {
+  const otherLoadings = groupedBy(loadings[otherOf(side)], ({ key }) => key);
+  return loadings[side].flatMap((loading) => {
+    const counterparts = otherLoadings.get(loading.key) ?? [];
+    const otherRefusals = unite(counterparts, ({ refusals }) => refusals);
+    // A loading counts as repaired only if the new side still has it, with no refusal.
+    if (side === 'old' && (counterparts.length === 0 || otherRefusals.length > 0)) return [];
+    const unmatched = listUnmatched(
+      withFiles(sides[side], loading.refusals),
+      withFiles(sides[otherOf(side)], otherRefusals),
+    );
+    // A refusal is not certain if it depends on a version of Ansible that is not known. Certain ones are preferred.
+    const isFurther = otherRefusals.some(({ isCertain }) => isCertain);
+    return splitBy(unmatched, ({ file }) => file).map((inFile) => {
+      const { refusal } = inFile.find((located) => located.refusal.isCertain) ?? inFile[0];
+      return { ...loading, side, refusal, isFurther, count: inFile.length };
     });
   });
-  // Several playbooks may load the same refused file. Their findings become one entry.
-  const findingsByPlace = splitBy(
+}
+
+/** Pairs each refusal with a name for its file that is the same on both sides, so that refusals can be matched. */
+function withFiles(side: PlaySide, refusals: readonly JudgedRefusal[]): readonly Located[] {
+  return refusals.map((refusal) => ({ refusal, file: side.identify(realPathOf(side, refusal)) }));
+}
+
+function realPathOf(side: PlaySide, { span }: JudgedRefusal | Gap): string {
+  return realPathOn(side, span.source.path);
+}
+
+/**
+ * Makes one entry of the findings of all playbooks that load the same refused file. A playbook without hosts counts
+ * too, but an include that no host gets to does not.
+ */
+function mergeFindings(findings: readonly Finding[]): readonly RefusedLoading[] {
+  return splitBy(
     findings,
     ({ side, module, refusal }) => `${side} ${module} ${formatLocation(refusal.span)}`,
-  );
-  const refused = findingsByPlace
+  )
     .map((group) => ({
       ...group[0],
       isFurther: group.every(({ isFurther }) => isFurther),
       playbooks: unite(group, ({ playbook }) => playbook).filter(Boolean),
       reached: group.flatMap(({ listHosts }) => listHosts()),
     }))
-    // A playbook without hosts counts too, but an include that no host gets to does not.
     .filter(({ module, reached }) => module === 'playbook' || reached.length > 0);
-  const unread = listNewlyUnread(sides, edits);
-  const reportedPaths = new Set([
-    ...refused.map(({ side, refusal }) => realPathOf(side, refusal)),
-    ...unread.map(({ gap }) => realPathOf('new', gap)),
-  ]);
-  const files = edits.files.filter(
-    (file) => reportedPaths.has(file.paths.old) || reportedPaths.has(file.paths.new),
-  );
-  return { loadings: refused, unread, files };
 }
 
 /**
@@ -131,7 +148,7 @@ function listNewlyUnread(sides: Both<PlaySide>, { files }: Edits): RefusedChange
   // With `--playbook` (`isNamed`), only the named playbooks count, and the edited files add none.
   for (const { kind, paths, listHosts } of current.isNamed ? [] : files) {
     if (kind !== 'playbook') continue;
-    // `delete` leaves out a playbook that is both, and says whether it was.
+    // A playbook that is both edited and without a readable play is taken out. Any other edited one is put in.
     const isKnownInvalid = hostsByPath.delete(paths.new);
     if (!isKnownInvalid && existsOn(sides.new, paths.new)) hostsByPath.set(paths.new, listHosts);
   }

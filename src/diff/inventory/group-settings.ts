@@ -22,6 +22,7 @@ import { type Difference, differences } from '../../inventory/resolve/node-diffe
 import { hasDefaults } from '../../inventory/model/has-defaults.js';
 import { listAllDefaults, listDefaults } from '../../inventory/resolve/defaults.js';
 import { mapBoth, sideKeys, type Both } from '../model/both.js';
+import { unite } from '../model/lists.js';
 import { toLabelAspects, createChange, toAspects } from './create-change.js';
 import { pairByName, findNewOrder } from './pair-lists.js';
 
@@ -64,15 +65,15 @@ export function compareGroupVariables(
     ...listUsedDefaults(current),
   ]);
   // With the option `group_variables`, Ansible gets the `vars` of tags as variables of their groups.
-  const carriesVars = [old, current].every(
+  const hasGroupVariables = [old, current].every(
     ({ inventory }) => inventory.ansible.groupVariables !== undefined,
   );
-  const oldVariables = findComparedVariables(old, carriesVars, (group) =>
+  const oldVariables = findComparedVariables(old, hasGroupVariables, (group) =>
     groupsWithHosts.has(rename(group)),
   );
   const variablesByGroup = {
     old: new Map([...oldVariables].map(([group, variables]) => [rename(group), variables])),
-    new: findComparedVariables(current, carriesVars, (group) => groupsWithHosts.has(group)),
+    new: findComparedVariables(current, hasGroupVariables, (group) => groupsWithHosts.has(group)),
   };
   // If `port: 80` becomes `81` in the `vars` of a tag, the hosts of the tag have a change of `port` at that position,
   // and the group needs none. The name and the position need not come from the same change.
@@ -128,21 +129,20 @@ function listDistinctGroups(resolved: ResolvedInventory): readonly Group[] {
 /** The names of the groups whose `defaults` some host gets. */
 function listUsedDefaults({ inventory, hosts }: ResolvedInventory): readonly string[] {
   if (!hasDefaults(inventory)) return [];
-  const reached = new Set(hosts.flatMap((host) => listDefaults(inventory, host)));
-  return [...reached].map(({ group }) => group.name);
+  return unite(hosts, (host) => listDefaults(inventory, host)).map(({ group }) => group.name);
 }
 
 /**
- * Maps groups to their variables. These are the `defaults` of the groups without hosts. With `carriesVars`, which
+ * Maps groups to their variables. These are the `defaults` of the groups without hosts. With `hasGroupVariables`, which
  * stands for the option `group_variables`, they are also the `vars` of all groups.
  */
 function findComparedVariables(
   resolved: ResolvedInventory,
-  carriesVars: boolean,
+  hasGroupVariables: boolean,
   hasHosts: (group: string) => boolean,
 ): ReturnType<typeof findGroupVariables> {
   const { inventory } = resolved;
-  const groups = new Map(carriesVars ? findGroupVariables(resolved) : []);
+  const groups = new Map(hasGroupVariables ? findGroupVariables(resolved) : []);
   for (const name of indexSecondNames(inventory).keys()) groups.delete(name);
   for (const { group, vars } of listAllDefaults(inventory)) {
     if (hasHosts(group.name)) continue;

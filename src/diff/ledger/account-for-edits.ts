@@ -15,12 +15,11 @@
 import { createHash } from 'node:crypto';
 import type { Files } from '../../ansible/files/files.js';
 import type { Project } from '../../analysis/playbooks/model.js';
-import { pushAll } from '../../base/data/arrays.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { displayName } from '../../base/source/display-name.js';
 import { startOf } from '../../base/source/source.js';
-import { mapBoth, otherOf, type Both } from '../model/both.js';
+import { listPresent, mapBoth, otherOf, type Both } from '../model/both.js';
 import type { Edit } from '../model/comparison.js';
 import type { Evidence } from '../model/evidence.js';
 import { differs, joinRenamed, type ChangedFile } from '../plays/changed-files.js';
@@ -56,30 +55,21 @@ interface Ledger {
 }
 
 export function accountForEdits(request: LedgerRequest): Ledger {
-  const { files, listed, listProjects } = request;
+  const { files } = request;
   const evidence = openEvidence(request.evidence, request.printedWords);
-  const judged: Judged[] = [];
+  const judgedUnused: Judged[] = [];
   /** The edited and the kept units of each YAML file. Other files, such as templates, are judged as a whole. */
   const filesWithUnits = new Map<ChangedFile, Matching>();
   const filesWithoutUnits: ChangedFile[] = [];
   const renames = request.evidence.flatMap(({ renamed }) => renamed);
   const changed = joinRenamed(request.changed, renames).filter((file) => differs(files, file));
-  // A file is skipped, judged as one that nothing uses, or put into `filesWithUnits` or `filesWithoutUnits`.
   for (const file of changed) {
-    const paths = [files.new.system.realPath(file.new), files.old.system.realPath(file.old)];
-    const isListed = [file.new, file.old].some((path) =>
-      listed.has(displayName(files.new.system, path)),
-    );
-    // The review names the file as a whole, or has compared it as a whole, as it does a source of the inventory.
-    if (isListed || paths.some(evidence.isSource)) continue;
-    // A file has no kind if nothing is known to use it. The kind `content` is for a file that tasks copy or render.
-    const [kind] = paths.flatMap((path) => evidence.kindOf(path) ?? []);
-    // An `ansible.cfg` in which only comments and blank lines change needs no fate.
-    if (kind === 'settings' && file.new.endsWith('.cfg') && haveSameSettings(files, file)) continue;
+    const kind = findKind(request, evidence, file);
+    if (kind === 'exempt') continue;
     if (kind === undefined) {
       if (!request.claimed.has(file.new))
-        judged.push(
-          forWholeFile(files.new, file, judgeUnreached(files.new, file.new, listProjects)),
+        judgedUnused.push(
+          forWholeFile(files, file, judgeUnreached(files.new, file.new, request.listProjects)),
         );
       continue;
     }
@@ -91,26 +81,48 @@ export function accountForEdits(request: LedgerRequest): Ledger {
     else filesWithoutUnits.push(file);
   }
   const movedFiles = findMovedFiles(files, filesWithoutUnits);
-  for (const file of filesWithoutUnits)
-    judged.push(
-      forWholeFile(files.new, file, judgeContent(files, file, evidence, movedFiles.has(file))),
-    );
-  // Whether a `src` names a moved file. `{{ role_path }}/files/a` is matched by `files/a`, and `./a` by `a`.
-  const isMovedFile = (name: string): boolean =>
-    [...movedFiles].some((file) => file.new.endsWith(`/${name.replace(/^.*\}\}\/|^\.\//, '')}`));
-  const newPaths = new Map(changed.map((file) => [file.old, file.new]));
-  const newPathOf = (path: string): string => newPaths.get(path) ?? path;
-  pushAll(
-    judged,
-    judgeUnits({ files, changed }, [...filesWithUnits.values()], { evidence, isMovedFile }),
-  );
+  const isMovedFile = (src: string): boolean =>
+    [...movedFiles].some((file) => file.new.endsWith(`/${src.replace(startOfSource, '')}`));
+  const judged = [
+    ...judgedUnused,
+    ...filesWithoutUnits.map((file) =>
+      forWholeFile(files, file, judgeContent(files, file, evidence, movedFiles.has(file))),
+    ),
+    ...judgeUnits({ files, changed }, [...filesWithUnits.values()], { evidence, isMovedFile }),
+  ];
   const fates = evidence.areHostsKnown
     ? judged
     : tightenWithoutHosts(files, [...filesWithUnits.keys()], judged, evidence);
+  const newPaths = new Map(changed.map((file) => [file.old, file.new]));
+  const newPathOf = (path: string): string => newPaths.get(path) ?? path;
   return {
     unexplained: listEdits(fates, 'unexplained', newPathOf),
     idle: listEdits(fates, 'idle', newPathOf),
   };
+}
+
+/** Matches what comes before `files/a` in `{{ role_path }}/files/a` and in `./files/a`. */
+const startOfSource = /^.*\}\}\/|^\.\//;
+
+/**
+ * How a changed file is used, such as `content` for a file that tasks copy or render. Undefined if nothing is known to
+ * use it, and `exempt` if the file needs no fate.
+ */
+function findKind(
+  { files, listed }: LedgerRequest,
+  evidence: JoinedEvidence,
+  file: ChangedFile,
+): ReturnType<JoinedEvidence['kindOf']> | 'exempt' {
+  const { system } = files.new;
+  const paths = [system.realPath(file.new), files.old.system.realPath(file.old)];
+  const isListed = [file.new, file.old].some((path) => listed.has(displayName(system, path)));
+  // The review names the file as a whole, or has compared it as a whole, as it does a source of the inventory.
+  if (isListed || paths.some(evidence.isSource)) return 'exempt';
+  const [kind] = paths.flatMap((path) => evidence.kindOf(path) ?? []);
+  // An `ansible.cfg` in which only comments and blank lines change.
+  if (kind === 'settings' && file.new.endsWith('.cfg') && haveSameSettings(files, file))
+    return 'exempt';
+  return kind;
 }
 
 /**
@@ -124,8 +136,9 @@ function tightenWithoutHosts(
   judged: readonly Judged[],
   evidence: JoinedEvidence,
 ): readonly Judged[] {
-  const respelledFiles = filesWithUnits.filter((file) => isSameByText(files, file));
-  const respelledPaths = new Set(respelledFiles.flatMap((file) => [file.old, file.new]));
+  const respelledPaths = new Set(
+    filesWithUnits.filter((file) => isSameByText(files, file)).flatMap(listPresent),
+  );
   const fates = judged
     .filter(({ span }) => !respelledPaths.has(span.source.path))
     .map((edit) => ({ ...edit, fate: withoutHosts(edit.fate) }));
@@ -141,11 +154,15 @@ function tightenWithoutHosts(
   );
   return [
     ...fates,
-    ...unaccounted.map((file) => forWholeFile(files.new, file, noChangeWithGitVariables)),
+    ...unaccounted.map((file) => forWholeFile(files, file, noChangeWithGitVariables)),
   ];
 }
 
-function forWholeFile({ system }: Files, { new: path }: ChangedFile, fate: Fate): Judged {
+function forWholeFile(
+  { new: { system } }: Both<Files>,
+  { new: path }: ChangedFile,
+  fate: Fate,
+): Judged {
   return { fate, span: startOf({ path, name: displayName(system, path), text: '' }), key: '' };
 }
 

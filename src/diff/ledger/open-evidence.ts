@@ -56,10 +56,13 @@ export function openEvidence(
   all: readonly Evidence[],
   printedWords: ReadonlySet<string>,
 ): JoinedEvidence {
+  // Of the findings of several inventories, that of the furthest `stage` wins. `differs` is the furthest.
   const join = (find: (evidence: Evidence) => Finding | undefined): Finding | undefined =>
     all
       .flatMap((evidence) => find(evidence) ?? [])
       .reduce<Finding | undefined>(joinFindings, undefined);
+  const ofVariable = (name: string): Finding | undefined =>
+    join(({ variables }) => variables.get(name));
   const placeOf = ({ path, span, task = span }: PlacedUnit): string => keyOfPlace(path, task.start);
   const sides = { old: all, new: all };
   return {
@@ -79,12 +82,11 @@ export function openEvidence(
         (part) =>
           part && all.some(({ steps }) => steps[side].lone.has(keyOfPlace(path, part.start))),
       ),
-    ofVariable: (name) => join(({ variables }) => variables.get(name)),
+    ofVariable,
     feedsDifference: oncePerObject(({ leaves }: PlacedUnit) =>
       leaves.some(
         ({ scope, keys: [name = ''] }) =>
-          scope === 'set_fact' &&
-          all.some(({ variables }) => variables.get(name)?.stage === 'differs'),
+          scope === 'set_fact' && ofVariable(name)?.stage === 'differs',
       ),
     ),
     ofFile: (path) => join(({ files }) => files.get(path)),

@@ -34,6 +34,8 @@ import { nameSome } from '../../base/text/some-names.js';
 
 type Task = WithInventories<ShownTask>;
 
+const checkOutSubmodules = 'git submodule update --init';
+
 /** The kinds of doubts that are one sentence each in this section, and only with `-v`. In the order of the output. */
 const assumptions = [
   'guessed-role',
@@ -73,19 +75,32 @@ const entriesByKind: Readonly<
 };
 
 export function listUnknowns(merged: MergedReview): readonly Entry[] {
-  // Tasks with the same key share an entry. With `-v`, each task is its own key.
-  const byCause = splitBy(merged.tasks.filter(isUnknown), (task) => {
-    if (merged.isVerbose) return task;
-    const unreadPart = findUncertainty(task, 'unread part');
-    // There is one entry for all roles with the same `absence`, such as "not installed", one for all files that could
-    // not be read, and one for each `reason` of the other tasks.
-    return unreadPart?.absence ?? (unreadPart && task.kind === 'unread' ? task.kind : task.reason);
-  });
+  // With `-v`, each task has an entry of its own.
+  const byCause = splitBy(merged.tasks.filter(isUnknown), (task) =>
+    merged.isVerbose ? task : keyOfCause(task),
+  );
   return [
     ...byCause.map((group) => describeUnknownTasks(merged, group)),
     ...listAddedRoles(merged),
     ...Object.values(entriesByKind).flatMap((listEntries) => listEntries(merged)),
   ];
+}
+
+/**
+ * Tasks with equal keys share an entry. There is one for all roles with the same `absence`, such as "not installed",
+ * one for all files that could not be read, and one for each `reason` of the other tasks.
+ */
+function keyOfCause(task: Task): string | undefined {
+  const unreadPart = findUnreadPart(task);
+  return unreadPart?.absence ?? (unreadPart && task.kind === 'unread' ? task.kind : task.reason);
+}
+
+/**
+ * What could not be read of a task, if that is why it may change. The `absence` says why a role is missing, such as
+ * "not installed", and `mayRead` names the changed variables and files that the part may use.
+ */
+function findUnreadPart(task: Task): ReturnType<typeof findUncertainty<'unread part'>> {
+  return findUncertainty(task, 'unread part');
 }
 
 /** The entries for what every review of the project leaves unchecked, whatever the change. Only `-v` lists them. */
@@ -128,15 +143,13 @@ export function isUnknown(task: ShownTask): boolean {
  */
 function describeUnknownTasks(merged: MergedReview, group: Group<Task>): Entry {
   const [{ kind, reason = '', place, lines }] = group;
-  // An `unread part` describes what could not be read. Its `absence` says why a role is missing, such as "not
-  // installed", and `mayRead` names the changed variables and files that it may use.
-  const { absence, openSource } = findUncertainty(group[0], 'unread part') ?? {};
-  const unreadParts = group.flatMap((task) => findUncertainty(task, 'unread part') ?? []);
+  const { absence, openSource } = findUnreadPart(group[0]) ?? {};
+  const unreadParts = group.flatMap((task) => findUnreadPart(task) ?? []);
   const where = `on ${describeScope(merged, joinScopes(group))}`;
   const mayBeRead = nameSome(unite(unreadParts, ({ mayRead }) => mayRead));
   if (absence !== undefined) {
     const advice =
-      absence === 'not installed' ? adviseToInstall(merged, group) : 'git submodule update --init';
+      absence === 'not installed' ? adviseToInstall(merged, group) : checkOutSubmodules;
     return [
       row('?', [
         `${describeMissingRoles(group, absence)}, and may use ${mayBeRead}`,
@@ -213,12 +226,12 @@ function listOwnLookups(merged: MergedReview): readonly Entry[] {
 function listMissingSources(merged: MergedReview): readonly Entry[] {
   const unaccepted = selectDoubts(merged, 'unknown-hosts').filter(lacksSource);
   if (unaccepted.length === 0) return [];
-  const causes = new Set(unaccepted.flatMap(({ sources }) => sources.map(({ cause }) => cause)));
-  const forMissing = causes.has('submodule')
-    ? 'git submodule update --init'
+  const causes = unaccepted.flatMap(({ sources }) => sources.map(({ cause }) => cause));
+  const forMissing = causes.includes('submodule')
+    ? checkOutSubmodules
     : 'name an inventory with -i';
   // A `private` source is on this machine but outside Git, and is withheld from a review that may be published.
-  const advice = causes.has('private') ? 'leave out --markdown' : forMissing;
+  const advice = causes.includes('private') ? 'leave out --markdown' : forMissing;
   return [
     [
       row('?', [

@@ -30,7 +30,8 @@ interface Item {
 
 /** Undefined unless both values are lists, and an item of one has changed into an item of the other. */
 export function compareItems(old: DisplayValue, current: DisplayValue): ItemChanges | undefined {
-  const [before, after] = [listItems(old), listItems(current)];
+  const before = listItems(old);
+  const after = listItems(current);
   return before && after && compareLists(before, after);
 }
 
@@ -64,8 +65,7 @@ function compareLists(before: readonly Item[], after: readonly Item[]): ItemChan
 /** Undefined unless the value is a list that is not redacted as a whole. */
 export function listItems({ nodes }: DisplayValue): readonly Item[] | undefined {
   const { compared, shown } = nodes ?? {};
-  if (compared?.kind !== 'list' || shown?.kind !== 'list' || isRedacted(shown)) return undefined;
-  return toItems(compared, shown);
+  return compared?.kind === 'list' && isShownList(shown) ? toItems(compared, shown) : undefined;
 }
 
 function toItems(compared: Node | undefined, shown: Node | undefined): readonly Item[] {

@@ -54,14 +54,16 @@ export async function findPlaces(
   { files, onDisk, purpose, mayLackHistory }: SingleRequest,
 ): Promise<Result<Both<SidePlace>, GitFailure>> {
   const { system } = machine;
+  // First come the target and the repository, then the files of each side, and last the place of each side in them.
   const operands = [comparison.old, comparison.new];
   const namedPaths = resolveSources(system, listNamed(system, files));
+  const isNamed = namedPaths.length > 0;
   const target = findTarget(system, operands, namedPaths, onDisk);
   const chosen = await chooseRepository(machine, {
     ...purpose,
     paths: target === undefined ? [] : [target],
     operands,
-    isNamed: namedPaths.length > 0,
+    isNamed,
     mayLackHistory,
   });
   if (!chosen.ok) return fail(missingFile(system, operands) ?? chosen.error);
@@ -71,10 +73,11 @@ export async function findPlaces(
   const operandPaths = mapBoth(comparison, (operand) => operandPath(system, repository, operand));
   // The path for a side that has no `REVISION:PATH` of its own: the real path of the target, or else that of the
   // other side.
-  const sharedPath =
+  const fallbackPath =
     target === undefined
       ? (operandPaths.old ?? operandPaths.new ?? root)
       : await followTarget(system, target);
+
   const commits = await commitsOf(repository, operands, comparison.fromMergeBase);
   if (!commits.ok) return fail(withRevisionHelp(system, commits.error));
   const outside = listPresent(operandPaths).find((path) => !isWithin(root, path));
@@ -83,29 +86,30 @@ export async function findPlaces(
   const [oldCommit, newCommit] = commits.value;
   const snapshots = await openSnapshots(machine, repository, { old: oldCommit, new: newCommit });
   if (!snapshots.ok) return snapshots;
+
   const isIgnored = (path: string): boolean => snapshots.value.new.isIgnored?.(path) === true;
   // The sources of `-i`, by the real paths under which Git knows them.
   const namedRealPaths = namedPaths.map((path) =>
-    path === target ? sharedPath : followFolders(system, path),
+    path === target ? fallbackPath : followFolders(system, path),
   );
-  const sources = namedRealPaths.length > 0 ? namedRealPaths : [sharedPath];
+  const sources = isNamed ? namedRealPaths : [fallbackPath];
   // Each side follows its own default inventory, unless a search on this machine has found one that Git ignores. Both
   // sides then look at the path of that one.
   const isFoundAndIgnored =
     onDisk?.origin === 'found' && isIgnored(followFolders(system, mainSourceOf(onDisk) ?? root));
-  const usesDefault = namedPaths.length === 0 && target !== undefined && !isFoundAndIgnored;
+  const usesDefault = !isNamed && target !== undefined && !isFoundAndIgnored;
   return ok(
     mapBoth(operandPaths, (path, side): SidePlace => {
       const snapshot = snapshots.value[side];
       if (path !== undefined) return { snapshot, target: path, sources: [path] };
       // The snapshot of the working tree hides the files that Git ignores. An ignored inventory is read from the disk
-      // only if the other side names another path to compare it with.
-      const otherPath = operandPaths[otherOf(side)] ?? sharedPath;
-      const readsIgnored =
-        snapshot.kind === 'working tree' && otherPath !== sharedPath && isIgnored(sharedPath);
+      // only if the other side names another path to compare it with, as in `diff main:old.ini ignored.ini`.
+      const otherPath = operandPaths[otherOf(side)] ?? fallbackPath;
+      const readsFromDisk =
+        snapshot.kind === 'working tree' && otherPath !== fallbackPath && isIgnored(fallbackPath);
       return {
-        snapshot: readsIgnored ? snapshotOfDisk(machine, 'working tree') : snapshot,
-        target: sharedPath,
+        snapshot: readsFromDisk ? snapshotOfDisk(machine, 'working tree') : snapshot,
+        target: fallbackPath,
         sources,
         defaultWithin: usesDefault ? root : undefined,
       };

@@ -40,15 +40,13 @@ export function findSelfReferences(files: LintedFiles, hosts: LintedHosts): read
     findDefinitions(project, name).definitions.some(({ kind }) =>
       kinds.some((pattern) => pattern.test(kind)),
     );
-  // Whether `include_vars` loads a missing or encrypted file, which may replace the value.
-  const mayBeIncluded = (entry: Entry): boolean =>
-    includesUnreadFile({ project, sources: files.sources }, entry);
-  // `isPassed` is true for a name that is passed with `-e`. A cycle that a play or task may override is only a hint.
+  // `isPassed` is true for a name that is passed with `-e`, and `includesUnreadFile` if `include_vars` loads a missing
+  // or encrypted file. A cycle that a play or task may override is only a hint.
   const inInventory = listCycles(hosts)
     .filter(([, names]) => !names.some((name) => isPassed(project, name)))
     .map(([entry, names]) => {
       const mayBeOverridden =
-        mayBeIncluded(entry) ||
+        includesUnreadFile(files, entry) ||
         names.some((name) => isSetAs(name, kindsSetByTasks, kindsSetByPlays));
       return hintIf(mayBeOverridden, report(entry, names));
     });
@@ -57,7 +55,7 @@ export function findSelfReferences(files: LintedFiles, hosts: LintedHosts): read
       (entry) =>
         !isSetAs(entry.key, kindsSetByTasks) &&
         !isPassed(project, entry.key) &&
-        !mayBeIncluded(entry),
+        !includesUnreadFile(files, entry),
     )
     .map((entry) => report(entry, [entry.key]));
   return [...inInventory, ...inPlays].map(plain);
@@ -83,6 +81,7 @@ const maxSteps = 200;
 function listCycles(linted: LintedHosts): readonly (readonly [Entry, readonly string[]])[] {
   const cycles = new Map<Entry, readonly string[]>();
   const reported = new Set<Entry>();
+  // `values` are those that have templates, each with the hosts on which it wins.
   const { values, findWinner } = listTemplated(linted);
   const byName = groupedBy(values, ({ name }) => name);
   // The search has two stages. The first follows the names that any value of a variable reads, on whichever host. Only
@@ -134,42 +133,62 @@ const listSelfReading = oncePerObject(({ entries }: MapNode): readonly Entry[] =
 
 /** The variables of plays, roles and tasks that read themselves, and that nothing overrides for some host. */
 function listWinningInPlays(project: Project, linted: LintedHosts): readonly Entry[] {
-  const listInTaskVars = (scope: TaskScope): readonly Entry[] =>
-    listTasks(project, scope, mayReferToItself).flatMap(({ vars }) =>
-      vars.flatMap(listSelfReading),
-    );
   const anyReadsItself =
     listVarsOfPlays(project).some(({ vars }) => listSelfReading(vars).length > 0) ||
-    listDistinctScopes(project).some((scope) => listInTaskVars(scope).length > 0);
+    listDistinctScopes(project).some((scope) => listSelfReadingInTasks(project, scope).length > 0);
   // Most projects have no such variable, and then need no views.
   if (!anyReadsItself) return [];
   const winners = new Set<Entry>();
-  // A view is a role in a play, or the play's own tasks. `certain` are the hosts to which the play certainly applies.
-  // `below` and `above` are its maps of variables that rank below and above the inventory. A map with a `condition`
-  // only may apply, and one with a `gap` could not be read.
-  for (const view of scopeViewer(project, linted)()) {
-    if (view.certain.length === 0) continue;
-    const maps = [...view.below, ...view.above];
-    // Finds the highest map that sets a name, or that was not read. Some versions of Ansible apply the `vars` of a role
-    // entry a second time, and that conditional copy of `candidate` does not count against it.
-    const findHighestMap = (name: string, candidate?: PlayLayer): PlayLayer | undefined =>
-      maps.findLast((other) => {
-        const isCopy = other.vars === candidate?.vars && other.condition !== undefined;
-        return !isCopy && (other.gap !== undefined || findEntry(other.vars, name));
-      });
-    const inventoryLacks = ({ layers }: HostLayers, name: string): boolean =>
-      !layers.some(({ isUnread }) => isUnread) && findDecidingLayer(layers, name) === undefined;
-    // The defaults of a role win only on a host for which the inventory sets no value.
-    const wins = (map: PlayLayer, name: string): boolean =>
-      findHighestMap(name, map) === map &&
-      (map.kind !== 'role_defaults' || view.certain.some((host) => inventoryLacks(host, name)));
+  // A view is a role in a play, or the play's own tasks. Its maps of variables rank `below` or `above` the inventory.
+  for (const { below, above, scope, certain: certainHosts } of scopeViewer(project, linted)()) {
+    if (certainHosts.length === 0) continue;
+    const maps = [...below, ...above];
+    // A map with a `condition` only may apply.
     for (const map of maps.filter(({ condition }) => condition === undefined))
-      for (const entry of listSelfReading(map.vars)) if (wins(map, entry.key)) winners.add(entry);
+      for (const entry of listSelfReading(map.vars))
+        if (winsOnSomeHost(map, entry.key, maps, certainHosts)) winners.add(entry);
     // Of these maps, only the parameters of a role beat the `vars` of a task.
-    for (const entry of listInTaskVars(view.scope))
-      if (findHighestMap(entry.key)?.kind !== 'role_params') winners.add(entry);
+    for (const entry of listSelfReadingInTasks(project, scope))
+      if (findHighestMap(maps, entry.key)?.kind !== 'role_params') winners.add(entry);
   }
   return [...winners];
+}
+
+/** Whether one of the `hosts` gets `name` from `map`. The defaults of a role lose to any value of the inventory. */
+function winsOnSomeHost(
+  map: PlayLayer,
+  name: string,
+  maps: readonly PlayLayer[],
+  hosts: readonly HostLayers[],
+): boolean {
+  const inventoryLacksName = ({ layers }: HostLayers): boolean =>
+    !layers.some(({ isUnread }) => isUnread) && findDecidingLayer(layers, name) === undefined;
+  return (
+    findHighestMap(maps, name, map) === map &&
+    (map.kind !== 'role_defaults' || hosts.some(inventoryLacksName))
+  );
+}
+
+/**
+ * The highest map that sets a name, or that may set it because it could not be read (`gap`). Some versions of Ansible
+ * apply the `vars` of a role entry a second time, so a conditional copy of `candidate` is passed over.
+ */
+function findHighestMap(
+  maps: readonly PlayLayer[],
+  name: string,
+  candidate?: PlayLayer,
+): PlayLayer | undefined {
+  return maps.findLast((map) => {
+    const isCopy = map.vars === candidate?.vars && map.condition !== undefined;
+    return !isCopy && (map.gap !== undefined || findEntry(map.vars, name));
+  });
+}
+
+/** The `vars` of tasks that read themselves, in one role or in the play's own tasks. */
+function listSelfReadingInTasks(project: Project, scope: TaskScope): readonly Entry[] {
+  return listTasks(project, scope, mayReferToItself).flatMap(({ vars }) =>
+    vars.flatMap(listSelfReading),
+  );
 }
 
 /** Matches a key that comes again in a template on its line, as in `port: "{{ port }}"`, or a block scalar. */

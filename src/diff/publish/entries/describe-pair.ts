@@ -27,7 +27,7 @@ import {
   inputsOfArguments,
   type PartChange,
 } from '../../files/call-parts.js';
-import { conditionLine, line, remarkLine } from '../../model/change-line.js';
+import { conditionLine, line, remarkLine, type ChangeLine } from '../../model/change-line.js';
 import { isPrivate } from '../../../analysis/catalog/make-call.js';
 import { textOfArgument } from '../../../analysis/host-files/arguments.js';
 import { compareContents, type Description } from './describe-change.js';
@@ -46,7 +46,7 @@ import { describeReason } from './changed-inputs.js';
 import { someNames } from '../../../base/text/some-names.js';
 
 /**
- * Undefined if there is nothing to say. `isInFiles` is true if the review shows the files of the call elsewhere.
+ * Undefined if there is nothing to say. `hasFileEntry` is true if the review shows the files of the call elsewhere.
  *
  * `isOfRole` in the result lets the page fold the entry with those of other tasks. It is set for the tasks of a role
  * that have only moved, and for tasks that only inherit a changed keyword.
@@ -54,7 +54,7 @@ import { someNames } from '../../../base/text/some-names.js';
 export function comparePair(
   difference: Difference,
   calls: Both<Call>,
-  isInFiles: boolean,
+  hasFileEntry: boolean,
   hiding: HidingRules,
 ): Finding | undefined {
   const { comparer, suspects } = difference;
@@ -66,7 +66,6 @@ export function comparePair(
       why: {
         kind: 'unread part',
         mayRead: suspects,
-
         absence: explainAbsence(calls.new),
         openSource: findOpenSource(calls.new, suspects),
       },
@@ -78,7 +77,7 @@ export function comparePair(
       : { status: 'moved', lines: [], isOfRole: calls.new.role !== undefined };
   // If one side reads a secret that the other lacks, any argument of the other side may be its plain text.
   const redactedSides = new Set(listExposedSides(mapBoth(calls, inputsOfArguments)));
-  return describeUnequal(difference, calls, isInFiles, { ...hiding, redactedSides });
+  return describeUnequal(difference, calls, hasFileEntry, { ...hiding, redactedSides });
 }
 
 /**
@@ -114,6 +113,9 @@ function explainAbsence({ gap }: Call): UnreadPart['absence'] {
   return gap?.kind === 'missing-role' ? 'not installed' : undefined;
 }
 
+/** The arguments that the entry of a file shows, so that the entry of its task does not repeat them. */
+const shownInFileEntry = /^(?:dest|path|mode|owner|group)$/;
+
 /**
  * Lists what differs between two calls: their arguments and keywords (the *parts*), the contents of their files, other
  * traits such as the module, and their conditions.
@@ -121,49 +123,35 @@ function explainAbsence({ gap }: Call): UnreadPart['absence'] {
 function describeUnequal(
   difference: Difference,
   calls: Both<Call>,
-  isInFiles: boolean,
+  hasFileEntry: boolean,
   hiding: HidingRules,
 ): Finding | undefined {
   const { comparer, hasMoved } = difference;
   const { digests } = comparer;
   // `withEditedAssertion` adds the `that` of an `assert` whose conditions are edited, even if their results are equal.
-  // If the review has an entry for the file, that entry shows the destination and the attributes.
   const parts = withEditedAssertion(calls, listChangedParts(digests, calls)).filter(
-    ({ keys: [key = ''] }) => !isInFiles || !/^(?:dest|path|mode|owner|group)$/.test(key),
+    ({ keys: [key = ''] }) => !hasFileEntry || !shownInFileEntry.test(key),
   );
-  // With `no_log` or `diff: false`, what the module gets is only named. Keywords such as `become` are shown.
-  const isHidden = isPrivate(calls.old.keywords) || isPrivate(calls.new.keywords);
-  const partLines = parts.flatMap((part) => {
-    const linesOfPart = publishPart(calls, part, hiding);
-    const [key = ''] = part.keys;
-
-    return isHidden && isForModule(part) && linesOfPart.length > 0
-      ? line(' ', [key, 'changed (not shown)'])
-      : linesOfPart.map((shown) => ({ ...shown, key }));
-  });
+  const partLines = describeParts(calls, parts, hiding);
   // The remarks on what certainly changes beside the arguments, such as the module or the handlers.
   const certainRemarks = [
     ...listOtherChanges(difference, calls),
     ...(hasMoved === 'yes' ? ['it also runs in another order'] : []),
   ];
-  const remarks = [
-    ...certainRemarks,
-    ...(hasMoved === 'may' ? ['it may also run in another order'] : []),
-  ];
-  const fileChanges = isInFiles ? [] : describeContents(calls, { ...hiding, digests });
+  const fileChanges = hasFileEntry ? [] : describeContents(calls, { ...hiding, digests });
   const lines = [
     ...partLines,
     ...fileChanges.flatMap((file) => file.lines),
-    ...remarks.map(remarkLine),
-    ...(isInFiles ? [] : compareConditions(digests, calls, hiding).map(conditionLine)),
-    ...(!isInFiles && mayRenameFile(calls)
+    ...certainRemarks.map(remarkLine),
+    ...(hasMoved === 'may' ? [remarkLine('it may also run in another order')] : []),
+    ...(hasFileEntry ? [] : compareConditions(digests, calls, hiding).map(conditionLine)),
+    ...(!hasFileEntry && mayRenameFile(calls)
       ? [remarkLine('its `src` has another name, which the file gets if `dest` is a folder')]
       : []),
   ];
-  // There is nothing to say if the entry of the file shows all. The exception is a condition that gives no boolean on
-  // just one side (`areRefusedAlike` is false). ansible-core 2.19 refuses such a condition, and the caller needs a
-  // finding to which it can add a remark about that.
-  const isAllInFileEntry = isInFiles && parts.length + lines.length === 0;
+  // A condition that gives no boolean fails from ansible-core 2.19 on. If only one side has such a condition
+  // (`areRefusedAlike` is false), the caller needs a finding for a remark, even if the file's entry shows the rest.
+  const isAllInFileEntry = hasFileEntry && parts.length + lines.length === 0;
   if (isAllInFileEntry && areRefusedAlike(calls)) return undefined;
   if (lines.length === 0) return describeChangedInputs(calls);
   const isCertain =
@@ -179,6 +167,22 @@ function describeUnequal(
       parts.every(({ isKeyword }) => isKeyword) &&
       !comparer.isEdited(calls.new.step, 'new'),
   };
+}
+
+/** The lines for changed arguments and keywords. With `no_log` or `diff: false`, what the module gets is only named. */
+function describeParts(
+  calls: Both<Call>,
+  parts: readonly PartChange[],
+  hiding: HidingRules,
+): readonly ChangeLine[] {
+  const isHidden = isPrivate(calls.old.keywords) || isPrivate(calls.new.keywords);
+  return parts.flatMap((part) => {
+    const lines = publishPart(calls, part, hiding);
+    const [key = ''] = part.keys;
+    return isHidden && isForModule(part) && lines.length > 0
+      ? line(' ', [key, 'changed (not shown)'])
+      : lines.map((shown) => ({ ...shown, key }));
+  });
 }
 
 /** Whether a part is an argument, or lies in a keyword that is a map, such as `environment` and `module_defaults`. */
