@@ -15,6 +15,7 @@ import { findRoleFiles, listPart } from './roles.js';
 import { contentsOf } from './scopes.js';
 import type { ProjectFiles } from './project-files.js';
 import { readStart } from './collections.js';
+import { hasBinaryName } from '../../base/source/binary-name.js';
 
 interface ProjectRoles {
   /** The roles that a play uses, and the others in the project's folders of roles. */
@@ -59,9 +60,6 @@ export function listRoleVarsFiles(project: Project): readonly string[] {
     .filter((path) => /\.ya?ml$|[/\\]main$/.test(path));
 }
 
-const binary =
-  /\.(?:png|jpe?g|gif|ico|svg|pdf|gz|xz|bz2|zip|tgz|tar|rpm|deb|iso|img|jar|so|pyc|woff2?|ttf)$/i;
-
 /**
  * Whether a file is a page written by the command `report`. It names every file and variable, so all of them would seem
  * to be in use.
@@ -84,7 +82,7 @@ export const listProjectFiles = oncePerObject((project: Project): readonly strin
   ).flatMap(files.listFiles);
   const inRoles = listRoles(project).installed.flatMap(({ path }) => files.listFiles(path));
   return [...new Set([...walked, ...inVarsFolders, ...inRoles])].filter(
-    (path) => !binary.test(path) && !isOwnReport(project, path),
+    (path) => !hasBinaryName(path) && !isOwnReport(project, path),
   );
 });
 

@@ -7,6 +7,7 @@ import { groupedBy } from '../data/grouped-by.js';
 import type { System, Unreadable } from '../platform/system.js';
 import { fetchBlobs, type Blobs } from './blobs.js';
 import { askForText, findKeptStore, type ObjectStore } from './object-stores.js';
+import { hasBinaryName } from '../source/binary-name.js';
 
 /** A file, a link, or the location of a submodule. */
 export interface TreeEntry {
@@ -60,9 +61,6 @@ export function listingArguments(commit: string): readonly string[] {
 /** Starting Git costs about as much as fetching this many files. The number grows fourfold with each fetch. */
 const firstAhead = 256;
 
-/** Links, submodules, and files that no play reads as text. */
-const keptApart = /^\d|^\.(?:png|jpe?g|gif|ico|pdf|zip|t?gz|xz|bz2|jar|rpm|deb|bin)$/;
-
 /** Adds what Git has listed for a repository or submodule. */
 export function addListing(tree: Tree, listing: string, store: ObjectStore): void {
   const { prefix } = store;
@@ -77,7 +75,8 @@ export function addListing(tree: Tree, listing: string, store: ObjectStore): voi
   const batchOf = (row: (typeof rows)[number]): string => {
     const kind = kindOf(row);
     const isRare = (byKind.get(kind)?.length ?? 0) <= firstAhead;
-    return isRare && !keptApart.test(kind) ? 'others' : kind;
+    const isText = !isLink(row) && !isModule(row) && !hasBinaryName(row.path);
+    return isRare && isText ? 'others' : kind;
   };
   for (const alike of groupedBy(rows, batchOf).values()) {
     const batch: Batch = { entries: [], ahead: firstAhead };

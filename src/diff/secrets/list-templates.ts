@@ -13,6 +13,7 @@ import type { TemplatedFile } from './file-flows.js';
 import { type Both, mapBoth } from '../model/both.js';
 import type { PlaySide } from '../plays/play-side.js';
 import { liesIn, type ProjectPlace } from '../../ansible/files/path-kind.js';
+import { hasBinaryName } from '../../base/source/binary-name.js';
 
 /** The files of the new side, the sources of both inventories, and the old versions of the changed files. */
 export function listTemplates(
@@ -38,16 +39,18 @@ export function listTemplates(
   ];
 }
 
-/** Documentation, images and archives. */
-const neverRendered =
-  /\.(?:md|rst|adoc|png|jpe?g|gif|ico|svg|pdf|t?gz|xz|bz2|zip|tar|rpm|deb|jar|pub|asc)$/i;
+/** Documentation and public keys. */
+const neverRendered = /\.(?:md|rst|adoc|pub|asc)$/i;
 
 function readAll(
   place: { files: Files; root: string },
   paths: readonly string[],
 ): readonly TemplatedFile[] {
   return paths.flatMap((path) => {
-    const source = neverRendered.test(path) ? undefined : place.files.read(path, maxLength);
+    const source =
+      neverRendered.test(path) || hasBinaryName(path)
+        ? undefined
+        : place.files.read(path, maxLength);
     return source?.ok === true ? markTemplate(place, source.value) : [];
   });
 }

@@ -7,6 +7,7 @@
  * - the *guests*, for groups and hosts that no play names, but whose variables the change concerns.
  *
  * A *term* is one name or wildcard in the `hosts` pattern of a play, such as `web` in `web:!db`.
+ * Loads late: only a project whose hosts are not known needs it.
  */
 import type { PlayRun } from '../../analysis/traces/steps.js';
 import type { StandInHost, UnknownHosts } from '../../ansible/layers/unknown-hosts.js';
