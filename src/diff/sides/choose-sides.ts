@@ -218,7 +218,8 @@ function addPrivateSources(
       : isNamed || hasPlaybooks(files, files.system.realPath(runFolder(files.system)));
     if (!mayDiffer) return undefined;
   }
-  // The sides hide the private sources from a published review, and also if only a search has led to them.
+  // The sides hide the private sources from a published review, and also if only a search has led to an inventory
+  // of which neither side has any part.
   const areRead = !play.isPublished && (isNamed || isOnSomeSide);
   return withPrivateSources(machine, origins, onThisMachine, areRead);
 }

@@ -24,6 +24,7 @@ import type { Difference } from '../../tasks/differences.js';
 import { mayBeAnyItem } from '../../tasks/pair/pair-items.js';
 import { isStepEdited } from './call-facts.js';
 import { hasCondition } from '../../files/call-parts.js';
+import { steers } from '../../../analysis/catalog/calls.js';
 
 /** `isInFiles` says that the review shows the files of the call elsewhere. Undefined if nothing else is left to say. */
 export function describeLone(
@@ -49,6 +50,10 @@ export function describeLone(
       lines: [remarkLine('it no longer fails; its condition was false anyway')],
     };
   }
+  // An include makes a call only while it fails. So unless the task itself is gone, it has not stopped running.
+  const isKept = editedCondition !== undefined || !isStepEdited(difference, call.step);
+  if (call.fault && !calls.new && !isOfRole && isKept && steers(call.step))
+    return { status: 'changed', lines: [remarkLine('it no longer fails')] };
   if (difference.hasOtherEntry)
     return mayChangeBecause(
       'the play has its role several times, and the tags of a run decide which entry runs',
