@@ -84,9 +84,12 @@ export function describeWrites(
       description.status === 'fails' ? writers.flatMap(({ failure }) => failure ?? []) : [];
     for (const failure of failures) shownFailures.add(failure);
     // A file that is new for this host may come from a task that has always failed, as when a host joins a play whose
-    // template is broken. `isOld` says that the old side failed in the same way, perhaps on other hosts.
+    // template is broken. `isOld` says that the old side failed in the same way, perhaps on other hosts. Without
+    // `writers`, the failing task is unchanged, and shows only because another task that wrote the file is gone.
     const failedBefore =
-      !writes.old && failures.length > 0 && failures.every((failure) => failure.isOld?.());
+      writers.length === 0
+        ? description.status === 'fails'
+        : !writes.old && failures.length > 0 && failures.every((failure) => failure.isOld?.());
     // An entry shows one failure, preferably one that the change has caused.
     const mainFailure = failedBefore
       ? undefined
