@@ -196,18 +196,18 @@ export function readKeyOfStep(
 
 /**
  * The part that a task is in, for each block around it, outermost first. The `block` of one with a `rescue` is called
- * `rescued`, and that of one with only an `always` is called `before always`.
+ * `rescued`, and that of one with only an `always` is called `block with always`.
  */
 export function listSections(
   step: Step,
-): readonly ('block' | 'before always' | 'rescued' | 'rescue' | 'always')[] {
+): readonly ('block' | 'block with always' | 'rescued' | 'rescue' | 'always')[] {
   return listChain(step).flatMap(({ task }) =>
     (task?.blocks ?? []).map((block, depth) => {
       // `parts` has, for each block, the list of tasks that leads to this one.
       const rescueOrAlways = (['rescue', 'always'] as const).find(
         (key) => nodeAt(block, key) === task?.parts[depth],
       );
-      const nameWithoutRescue = nodeAt(block, 'always') ? 'before always' : 'block';
+      const nameWithoutRescue = nodeAt(block, 'always') ? 'block with always' : 'block';
       return (
         rescueOrAlways ?? (itemsAt(block, 'rescue').length > 0 ? 'rescued' : nameWithoutRescue)
       );
