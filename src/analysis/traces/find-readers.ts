@@ -38,6 +38,7 @@ import type { TaskStep } from '../plays/trace.js';
 import { findDoubts, mayReach } from '../plays/conditions.js';
 import { findTaskDoubts } from '../plays/loops.js';
 import { encloses } from '../../base/source/ranges.js';
+import { pushAll } from '../../base/data/arrays.js';
 
 export interface Reader {
   readonly step: Step;
@@ -152,7 +153,7 @@ function listCandidates(
     // A read such as `lookup('vars', item)` may turn out to be one of this variable.
     const hasComputedRead = isTaskToSearch && listUnnamedReads(node).length > 0;
     if (spans.length + inFiles.length > 0 || hasComputedRead)
-      candidates.push(...splitLoading({ step, spans, inFiles }));
+      pushAll(candidates, splitLoading({ step, spans, inFiles }));
   }
   return candidates;
 }

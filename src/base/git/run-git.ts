@@ -63,8 +63,8 @@ export function rememberingGit(system: System): System {
 
 /** `question` starts with the name of the calling function, so that equal questions have the same type of answer. */
 function remember<Answer>(system: Remembering, question: unknown[], ask: () => Answer): Answer {
-  const known = system[answers];
-  return known ? (memo(known, JSON.stringify(question), ask) as Answer) : ask();
+  const cache = system[answers];
+  return cache ? (memo(cache, JSON.stringify(question), ask) as Answer) : ask();
 }
 
 /** Runs Git in a folder. Any exit code other than 0 is a failure. */

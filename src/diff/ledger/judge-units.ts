@@ -10,7 +10,6 @@
 import type { Files } from '../../ansible/files/files.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { concatBoth, mapBoth, otherOf, type Both } from '../model/both.js';
-import { splitBy } from '../model/lists.js';
 import type { ChangedFile } from '../plays/changed-files.js';
 import { openCounterparts } from './counterparts.js';
 import { identify, listUnits, matchUnits, type Matching, type PlacedUnit } from './find-edits.js';
@@ -56,12 +55,13 @@ export function judgeUnits(
   // These units are no edits themselves. They only serve as the equals of edited ones.
   const ofUnchangedFiles = new Set(concatBoth(unitsOfGainedFiles));
   // The units that have moved, by their old and new file. At least one of these two is a changed file.
-  const movedUnits = splitBy(
+  const movedByPaths = groupedBy(
     acrossFiles.kept.filter(
       (pair) => !ofUnchangedFiles.has(pair.old) || !ofUnchangedFiles.has(pair.new),
     ),
     (pair) => `${pair.old.path}\n${pair.new.path}`,
   );
+  const movedUnits = [...movedByPaths.values()];
   // If a unit is removed in favour of its copy in an unchanged file, the edit is reported at the place of the removed
   // one.
   const placesOfRemoved = new Map(
