@@ -7,6 +7,7 @@ import type { Files } from '../files/files.js';
 import { readVarsFile } from '../../inventory/vars-files/read-vars-file.js';
 import type { AnsibleAnswer, OrdinaryRequest } from './ask-ansible.js';
 import { planUsedFiles } from './used-files.js';
+import { readText } from '../files/read-text.js';
 
 export interface VarsFileChanges {
   /** By path: the files that Ansible would use now. Unchanged ones stay decrypted. */
@@ -63,9 +64,4 @@ export function reportUnsaved(
         help: 'save the file: Ansible reads it from the disk',
       });
     });
-}
-
-function readText(files: Files, path: string): string | undefined {
-  const read = files.read(path);
-  return read.ok ? read.value.text : undefined;
 }

@@ -15,7 +15,7 @@ import { displayName } from '../../base/source/display-name.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { FileReason } from '../model/reasons.js';
-import { readText } from '../model/read-text.js';
+import { readText } from '../../ansible/files/read-text.js';
 
 /**
  * Undefined unless the file belongs to such a project. `listProjects` gives the projects of the compared inventories.

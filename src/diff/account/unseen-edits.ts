@@ -21,7 +21,7 @@ import type { Files } from '../../ansible/files/files.js';
 import { itemAt } from '../../base/data/arrays.js';
 import { lastOfEach } from '../../base/data/distinct.js';
 import { unite } from '../model/lists.js';
-import { readText } from '../model/read-text.js';
+import { readText } from '../../ansible/files/read-text.js';
 
 interface UnseenSearch {
   readonly files: Both<Files>;

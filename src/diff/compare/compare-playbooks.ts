@@ -40,7 +40,7 @@ import { comparePlays, type PlayChanges } from '../plays/compare-plays.js';
 import { type PlaySide, filesOfSides } from '../plays/play-side.js';
 import type { GateLevel } from '../model/verdict.js';
 import { isStructural } from '../derived/change-index.js';
-import { readText } from '../model/read-text.js';
+import { readText } from '../../ansible/files/read-text.js';
 
 export interface DiffPlayOptions extends PlaybookOptions {
   /** True for `--tasks`, `--files` and a gate (`--fail-on`). Otherwise, the change decides whether tasks are compared. */

@@ -22,7 +22,7 @@ import type { LintFinding, OpenLinter, SideLinter } from './side-linter.js';
 import type { LoadedSide, SideOrigin } from '../sides/side.js';
 import { listProjectWarnings } from '../warnings/project-warnings.js';
 import { varsFoldersIn } from '../../analysis/vars-use/vars-paths.js';
-import { readText } from '../model/read-text.js';
+import { readText } from '../../ansible/files/read-text.js';
 
 export interface WarningRequest {
   readonly openLinter: OpenLinter;

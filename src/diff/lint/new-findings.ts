@@ -14,7 +14,7 @@ import { existsOn, type PlaySide, filesOfSides } from '../plays/play-side.js';
 import type { LintedSide, LintFinding, SideLinter } from './side-linter.js';
 import { movePath } from '../sides/move-path.js';
 import { listUnpaired } from '../inventory/pair-lists.js';
-import { readText } from '../model/read-text.js';
+import { readText } from '../../ansible/files/read-text.js';
 
 /**
  * Returns the new ones among `candidates`. The old side is first linted with only the `likely` rules, those that have

@@ -10,11 +10,20 @@ import { shorten } from '../../../base/text/shorten.js';
 import { withoutStandIn } from '../../../base/text/stand-in-names.js';
 import { listInputs } from '../../../formats/jinja/template-files.js';
 import { mapBoth, type Both, keepUnshared } from '../../model/both.js';
-import { unite } from '../../model/lists.js';
 import { nameSome } from '../../../base/text/some-names.js';
 
 export function describeReason(inputs: Both<Inputs>): string {
-  return `${nameSome(listChangedInputs(inputs)) || 'a part that only a run knows'} changed`;
+  const listed = mapBoth(inputs, listInputs);
+  const owners = mapBoth(listed, (ofSide) => new Set(ofSide.map(ownerOf)));
+  const differing = listDiffering(listed);
+  // A file or variable has not changed just because only one side reads it.
+  const changed = nameInputs(
+    differing.filter((input) => owners.old.has(ownerOf(input)) && owners.new.has(ownerOf(input))),
+  );
+  // An `unread` file, such as a locked vault, only may set a variable.
+  const others = nameInputs(differing.filter(({ kind }) => kind !== 'unread'));
+  if (changed === '' && others !== '') return `only one side reads ${others}`;
+  return `${changed || 'a part that only a run knows'} changed`;
 }
 
 const reasonsOf = oncePerObject((_digests: Digests) => new Map<string, string>());
@@ -38,28 +47,27 @@ function ownerOf({ kind, name }: Input): string {
   return kind === 'unread' || kind === 'file' ? name : name.replace(/[.[].*/s, '');
 }
 
-/**
- * Names the inputs whose texts differ. A file or variable has not changed just because only one side reads it. An item
- * is named by its list, since its index may only have shifted.
- */
-function listChangedInputs(inputs: Both<Inputs>): readonly string[] {
-  const listed = mapBoth(inputs, listInputs);
-  const owners = mapBoth(listed, (ofSide) => new Set(ofSide.map(ownerOf)));
+/** The inputs with a name that the other side lacks, or has with another text. */
+function listDiffering(inputs: Both<readonly Input[]>): readonly Input[] {
   // `givenName` is an internal name under which a template gets a value, and would mean nothing to the reader.
-  const nameable = mapBoth(listed, (ofSide) =>
+  const nameable = mapBoth(inputs, (ofSide) =>
     ofSide.filter(
       ({ kind, name }) => name !== '' && name !== givenName && !namelessKinds.has(kind),
     ),
   );
   const unshared = keepUnshared(nameable, ({ name, text }) => `${name}\n${text}`);
-  const changed = [...unshared.new, ...unshared.old].filter(
-    (input) => owners.old.has(ownerOf(input)) && owners.new.has(ownerOf(input)),
-  );
+  return [...unshared.new, ...unshared.old];
+}
+
+/** Such as "port and users". An item is named by its list, since its index may only have shifted. */
+function nameInputs(inputs: readonly Input[]): string {
   // An input of the kind `decides` has a text that only serves to notice a change, such as code that only a run
   // evaluates. `unread` stands for a file that was not read. Both are named only if no written value differs.
-  const changedValues = changed.filter(({ kind }) => kind !== 'decides' && kind !== 'unread');
-  return unite(changedValues.length > 0 ? changedValues : changed, ({ name }) =>
-    // `hostvars.⟦db⟧.users[2].name`, in which `⟦db⟧` is a made-up host, becomes `users`.
-    shorten(withoutStandIn(name).replace(/\[\d+\].*/s, ''), 60),
+  const values = inputs.filter(({ kind }) => kind !== 'decides' && kind !== 'unread');
+  return nameSome(
+    (values.length > 0 ? values : inputs).map(({ name }) =>
+      // `hostvars.⟦db⟧.users[2].name`, in which `⟦db⟧` is a made-up host, becomes `users`.
+      shorten(withoutStandIn(name).replace(/\[\d+\].*/s, ''), 60),
+    ),
   );
 }

@@ -50,9 +50,7 @@ export function describeLone(
       lines: [remarkLine('it no longer fails; its condition was false anyway')],
     };
   }
-  // An include makes a call only while it fails. So unless the task itself is gone, it has not stopped running.
-  const isKept = editedCondition !== undefined || !isStepEdited(difference, call.step);
-  if (call.fault && !calls.new && !isOfRole && isKept && steers(call.step))
+  if (isMendedInclude(difference, call))
     return { status: 'changed', lines: [remarkLine('it no longer fails')] };
   if (difference.hasOtherEntry)
     return mayChangeBecause(
@@ -62,6 +60,16 @@ export function describeLone(
   if (!mayEqualOtherItem(difference, call)) return finding;
   const lines = signLines(difference, finding.lines);
   return { ...mayChange, lines, reason: 'only a run knows some items of its loop' };
+}
+
+/**
+ * An include, like a `set_fact`, makes a call only while it fails. So if only the old side has that call and the task
+ * itself stays, it has not stopped running.
+ */
+function isMendedInclude(difference: Difference, { fault, step }: Call): boolean {
+  const { calls, editedCondition, isOfRole } = difference;
+  if (!fault || calls.new || isOfRole || !steers(step)) return false;
+  return editedCondition !== undefined || !isStepEdited(difference, step);
 }
 
 /**

@@ -35,7 +35,7 @@ import { listUnpaired } from '../../inventory/pair-lists.js';
 import { judgeNodes } from './judge-nodes.js';
 import { unite } from '../../model/lists.js';
 import { inheritedKeywords } from '../../../analysis/playbooks/written-call.js';
-import { readText } from '../../model/read-text.js';
+import { readText } from '../../../ansible/files/read-text.js';
 
 interface EvidenceRequest {
   readonly edits: Edits;

@@ -50,7 +50,7 @@ import { listEditedGroups } from '../../plays/inline-variables.js';
 import { addFile } from './file-causes.js';
 import { entriesOf } from '../../../formats/yaml/look-up.js';
 import { varsFoldersIn } from '../../../analysis/vars-use/vars-paths.js';
-import { readText } from '../../model/read-text.js';
+import { readText } from '../../../ansible/files/read-text.js';
 
 export interface EditRequest {
   /** What the comparison of the inventories has found. */

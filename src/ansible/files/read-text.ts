@@ -1,4 +1,4 @@
-import type { Files } from '../../ansible/files/files.js';
+import type { Files } from './files.js';
 
 /** The text of a file. Empty if the file is missing or cannot be read as text. */
 export function readText(files: Files, path: string): string {
