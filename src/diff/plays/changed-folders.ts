@@ -4,12 +4,12 @@
  */
 import { dirname, join } from 'node:path';
 import { openVarsFolders } from '../../inventory/vars-files/vars-folder.js';
-import { decodeLeniently } from '../../base/source/decode.js';
 import type { VarsKind } from '../../inventory/resolve/layer.js';
 import { concatBoth, mapBoth, type Both } from '../model/both.js';
 import type { PlaySide } from './play-side.js';
 import { walkOutsideRoles } from '../../analysis/playbooks/project-walk.js';
 import { areSameLists } from '../inventory/pair-lists.js';
+import { readLeniently } from '../../ansible/environments/source-format.js';
 
 /** The files of one group or host in one folder. */
 export interface OwnerFiles {
@@ -33,16 +33,10 @@ export function findChangedOwners(sides: Both<PlaySide>): readonly OwnerFiles[] 
 }
 
 export function haveSameText(sides: Both<PlaySide>, paths: Both<readonly string[]>): boolean {
-  const texts = mapBoth(sides, (side, key) => paths[key].map((path) => readAnyText(side, path)));
+  const texts = mapBoth(sides, ({ files }, key) =>
+    paths[key].map((path) => readLeniently(files.system, path).text),
+  );
   return areSameLists(texts.old, texts.new, Object.is);
-}
-
-/** The text of a file, even if its bytes are not valid text. */
-function readAnyText({ files }: PlaySide, path: string): string | undefined {
-  const source = files.read(path);
-  if (source.ok) return source.value.text;
-  const read = files.system.readFile(path);
-  return 'bytes' in read ? decodeLeniently(read.bytes) : undefined;
 }
 
 /** The files of an owner on one side. */
