@@ -169,13 +169,13 @@ async function runWithNotices(
   const notices = new Set<string>();
   const system = command.name === '' ? context.system : collectNotices(context.system, notices);
   const options = readOptions(command, parsed);
-  const own = await addExtraVars(
-    addReplyStore(addGitMemory(addDisabled(system, options), options), options),
-    options,
-  );
+  const withCaches = addReplyStore(addGitMemory(addDisabled(system, options), options), options);
+  const prepared = await addExtraVars(withCaches, options);
   const run = async (forCommand: System): Promise<CommandResult> =>
     await command.run({ ...context, system: forCommand }, options);
-  const result = await ('run-sources' in options ? withSharedSessions(own, run) : run(own));
+  const result = await ('run-sources' in options
+    ? withSharedSessions(prepared, run)
+    : run(prepared));
   const lines = [...notices].map((notice) => `inventory-script: ${notice}\n`);
   return { ...result, stderr: lines.join('') + result.stderr };
 }

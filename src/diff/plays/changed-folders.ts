@@ -10,6 +10,7 @@ import type { PlaySide } from './play-side.js';
 import { walkOutsideRoles } from '../../analysis/playbooks/project-walk.js';
 import { areSameLists } from '../inventory/pair-lists.js';
 import { readLeniently } from '../../ansible/environments/source-format.js';
+import { readText } from '../../ansible/files/read-text.js';
 
 /** The files of one group or host in one folder. */
 export interface OwnerFiles {
@@ -33,8 +34,9 @@ export function findChangedOwners(sides: Both<PlaySide>): readonly OwnerFiles[] 
 }
 
 export function haveSameText(sides: Both<PlaySide>, paths: Both<readonly string[]>): boolean {
+  // `readText` is cached for all environments, but gives nothing for a file that is not valid text.
   const texts = mapBoth(sides, ({ files }, key) =>
-    paths[key].map((path) => readLeniently(files.system, path).text),
+    paths[key].map((path) => readText(files, path) || readLeniently(files.system, path).text),
   );
   return areSameLists(texts.old, texts.new, Object.is);
 }

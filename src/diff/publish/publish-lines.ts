@@ -93,7 +93,7 @@ export function publishLines(
       hunk.filter((edited) => edited.key === key).slice(0, maxLines / 2),
     );
     shownCount += linesToShow.length;
-    const signedLines = signLines(
+    const signedLines = signHunk(
       linesToShow.map(printLine),
       printedWithTilde,
       maxWhole,
@@ -140,7 +140,7 @@ function collapseHiddenValues(
  * become one with `~`, and `collectHiddenNames` is called for both. `printedWithTilde` collects these lines across
  * hunks, so that each is printed once.
  */
-function signLines(
+function signHunk(
   lines: readonly ShownLine[],
   printedWithTilde: Set<string>,
   maxWhole: number,
@@ -148,10 +148,11 @@ function signLines(
 ): readonly ChangeLine[] {
   const textsOf = (key: ShownLine['key']): readonly string[] =>
     lines.flatMap((line) => (line.key === key ? line.text : []));
+  const texts = { old: textsOf('old'), new: textsOf('new') };
   return lines.flatMap((line): ChangeLine | [] => {
     const { key, text, hidden } = line;
-    const sameSideTexts = textsOf(key);
-    const otherSideTexts = textsOf(otherOf(key));
+    const sameSideTexts = texts[key];
+    const otherSideTexts = texts[otherOf(key)];
     // A hidden value with several lines gets a `~` too, since one line of code stands for all of them.
     if (otherSideTexts.includes(text) || hidden.some((value) => value.text.trim().includes('\n'))) {
       collectHiddenNames(line);

@@ -20,10 +20,10 @@ export function describeReason(inputs: Both<Inputs>): string {
   const changed = nameInputs(
     differing.filter((input) => owners.old.has(ownerOf(input)) && owners.new.has(ownerOf(input))),
   );
+  if (changed !== '') return `${changed} changed`;
   // An `unread` file, such as a locked vault, only may set a variable.
   const others = nameInputs(differing.filter(({ kind }) => kind !== 'unread'));
-  if (changed === '' && others !== '') return `only one side reads ${others}`;
-  return `${changed || 'a part that only a run knows'} changed`;
+  return others === '' ? 'a part that only a run knows changed' : `only one side reads ${others}`;
 }
 
 const reasonsOf = oncePerObject((_digests: Digests) => new Map<string, string>());
